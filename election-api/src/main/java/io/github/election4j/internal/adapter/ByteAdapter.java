@@ -50,7 +50,7 @@ public final class ByteAdapter implements EnvelopeTransport {
     return new ByteAdapter(context.group(), client, handler, address);
   }
 
-  /** Answers a request on the author's thread, so no lease waits for a thread of the adapter. */
+  /** Answers a request on the thread on which the {@link ByteTransport} delivers it, so that renewing a lease never waits for a thread of the adapter. */
   private record BlockingReceiver(ServedHandler handler) implements Router.Receiver {
 
     @Override
@@ -104,7 +104,7 @@ public final class ByteAdapter implements EnvelopeTransport {
     } catch (InterruptedException hurry) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException stillClosing) {
-      // The next election at this address waits for the end of the close.
+      // The next election at this address waits until the close has finished.
     }
   }
 }

@@ -27,13 +27,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Makes the calls of one group, for a member or for the command. The author's {@code call} runs on
- * a separate thread, so a call ends at its timeout even if that method does not. Thread-safe.
+ * Sends the requests of one group, for a member or for the {@code election} command. {@link ByteTransport#call} runs on a separate thread, so a request fails at its timeout even if that method does not return. Thread-safe.
  */
 @SuppressWarnings("CollectionUndefinedEquality") // The futures are compared by identity.
 public final class ByteClient {
 
-  /** Bounds the threads that a transport can keep by ignoring its timeouts and interrupts. */
+  /** The maximum number of pending calls. It limits the number of threads that stay blocked if a transport ignores timeouts and interrupts. */
   private static final int MAX_PENDING = 1_000;
 
   private final ByteTransport transport;
@@ -44,7 +43,7 @@ public final class ByteClient {
 
   private volatile boolean closed;
 
-  /** Throws if the transport declares too small a limit. */
+  /** Creates a client. Throws if the transport's {@code maxMessageBytes()} is below the minimum. */
   public ByteClient(ByteTransport transport, String group) throws IOException {
     this.transport = transport;
     this.calls = new Calls(group, maxFrameBytes(transport), new SecureRandom().nextLong());
@@ -64,14 +63,14 @@ public final class ByteClient {
     return calls.maxMessageBytes();
   }
 
-  /** As {@code Transport.call}. Without a {@code callee}, any member at the address may answer. */
+  /** Sends a request and waits for the reply, like {@code Transport.call}. If {@code callee} is empty, any member at the address may answer. */
   public Reply call(String address, Optional<String> callee, Request request, Duration timeout)
       throws IOException, InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
     Calls.Call<Reply> call = calls.newCall(callee, request);
-    // The engine calls on a platform thread when virtual threads are starved. A virtual thread
+    // The engine calls on a platform thread when virtual threads are starved. A new virtual thread
     // would then not start, and the leader would lose its lease.
     Thread.Builder thread =
         Thread.currentThread().isVirtual() ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
@@ -88,7 +87,7 @@ public final class ByteClient {
     }
   }
 
-  /** As {@code EnvelopeTransport.exchange}. */
+  /** Sends an envelope without blocking, like {@code EnvelopeTransport.exchange}. */
   CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
     Calls.Call<Envelope> call;
     try {
@@ -108,14 +107,15 @@ public final class ByteClient {
             });
   }
 
-  /** Starts the author's call. Completing the result from outside interrupts that call. */
+  /** Starts {@link ByteTransport#call} on a new thread. Cancelling the returned future, or completing it exceptionally, interrupts that thread. */
   @SuppressWarnings("FutureReturnValueIgnored") // The callback cannot fail.
   private CompletableFuture<byte[]> send(
       String address, byte[] request, Duration timeout, Thread.Builder threads) {
     CompletableFuture<byte[]> reply = new CompletableFuture<>();
     Thread thread =
         threads.name("election-call").unstarted(() -> run(address, request, timeout, reply));
-    // Added before closed is read, so that either close() sees this call or this call sees closed.
+    // Register before reading the closed flag: either close() sees this call, or this call sees the
+    // flag.
     pending.add(reply);
     try {
       if (closed) {
@@ -155,7 +155,8 @@ public final class ByteClient {
         reply.complete(bytes);
       }
     } catch (Throwable failure) {
-      // Always wrapped: an UnsupportedOperationException would mean that the peer has no envelopes.
+      // Always wrap the failure, because the caller would take an UnsupportedOperationException to
+      // mean that the peer accepts no envelopes.
       String reason =
           failure instanceof IOException && failure.getMessage() != null
               ? failure.getMessage()

@@ -35,11 +35,12 @@ public final class Calls {
     }
 
     /**
-     * Throws if the bytes are a refusal, or are not the reply to this call. The exception is an
+     * Decodes the reply. Throws if the bytes are a refusal, or are not the reply to this call. The exception is an
      * {@link UnsupportedOperationException} if the member accepts no envelopes.
      */
     public T decodeReply(byte[] bytes) throws IOException {
-      // Safety: a transport may deliver the late reply to another call, even to another member.
+      // Safety: the number must match, because a transport may return a late reply that belongs to
+      // another call, even to a call to another member.
       Frame reply =
           Frame.decode(bytes, maxFrameBytes)
               .filter(frame -> frame.number() == number)
@@ -66,7 +67,7 @@ public final class Calls {
   private final int maxFrameBytes;
   private final AtomicLong numbers;
 
-  /** With a random {@code firstNumber}, only those who have read a request can answer it. */
+  /** Creates an instance that numbers its calls from {@code firstNumber}. If that number is random, a reply cannot be forged without reading a request. */
   public Calls(String group, int maxFrameBytes, long firstNumber) {
     this.group = group;
     this.codec = new WireCodec(group);
@@ -74,12 +75,12 @@ public final class Calls {
     this.numbers = new AtomicLong(firstNumber);
   }
 
-  /** The size of the largest result of {@link WireCodec} that fits into a frame. */
+  /** Returns the size of the largest message, as encoded by {@link WireCodec}, that fits into a frame. */
   public int maxMessageBytes() {
     return maxFrameBytes - Frame.HEADER_BYTES - group.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  /** Without a {@code callee}, any member of the group may answer. */
+  /** Encodes a request. If {@code callee} is empty, any member of the group may answer. */
   public Call<Reply> newCall(Optional<String> callee, Request request) throws IOException {
     int hash = callee.map(Frame::hashOf).orElse(Frame.ANY_CALLEE);
     return new Call<>(Frame.Kind.REQUEST, hash, codec.encode(request), codec::decodeReply);

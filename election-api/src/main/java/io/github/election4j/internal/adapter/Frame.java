@@ -17,7 +17,7 @@ import java.util.zip.CRC32;
  *
  * <pre>
  * magic   int     "E4JB"
- * kind    byte    the position in Kind, from 0
+ * kind    byte    the ordinal of the Kind
  * number  long
  * callee  int
  * group   a length of one byte, then UTF-8; empty in a reply
@@ -27,26 +27,26 @@ import java.util.zip.CRC32;
  * @param number identifies the call. The reply repeats it
  * @param callee the {@link #hashOf hash} of the id of the member that a request is meant for
  */
-@SuppressWarnings("ArrayRecordComponent") // Frames are never compared, and nobody changes a body.
+@SuppressWarnings("ArrayRecordComponent") // Frames are never compared or modified.
 record Frame(Kind kind, long number, int callee, String group, byte[] body) {
 
   /** The {@code callee} of a reply, and of an operator's request, which any member may answer. */
   static final int ANY_CALLEE = 0;
 
-  /** The bytes before the group's name. */
+  /** The number of bytes before the group's name. */
   static final int HEADER_BYTES = 18;
 
   private static final int MAGIC = 0x45344a42;
 
-  /** Short enough that a refusal fits into the smallest message, at three bytes per character. */
+  /** The maximum number of characters in the reason of a refusal. At three bytes per character, a refusal still fits into the smallest message size that a transport may declare. */
   private static final int MAX_REASON_LENGTH = 300;
 
-  /** The order gives the codes on the wire. */
+  /** The kind of a frame. The ordinal is the code on the wire, so the order must not change. */
   enum Kind {
     REQUEST,
     ENVELOPE,
     REPLY,
-    /** This kind and the following ones are refusals, whose body is the reason in UTF-8. */
+    /** This kind and all later kinds are refusals, whose body is the reason in UTF-8. */
     REFUSED,
     NO_ENVELOPES,
     OTHER_GROUP,
@@ -59,7 +59,7 @@ record Frame(Kind kind, long number, int callee, String group, byte[] body) {
     return (int) crc.getValue();
   }
 
-  /** Empty if the bytes are not a frame, or are more than {@code maxBytes}. */
+  /** Decodes a frame. Returns empty if the bytes are not a frame, or exceed {@code maxBytes}. */
   static Optional<Frame> decode(byte[] bytes, int maxBytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     if (bytes.length < HEADER_BYTES || bytes.length > maxBytes || in.getInt() != MAGIC) {
@@ -77,7 +77,7 @@ record Frame(Kind kind, long number, int callee, String group, byte[] body) {
     return Optional.of(new Frame(Kind.values()[kind], number, callee, group, body));
   }
 
-  /** Throws if the frame is larger than {@code maxBytes}. */
+  /** Encodes this frame. Throws if the result is larger than {@code maxBytes}. */
   byte[] encode(int maxBytes) throws IOException {
     byte[] bytes = encode();
     if (bytes.length > maxBytes) {
@@ -110,13 +110,13 @@ record Frame(Kind kind, long number, int callee, String group, byte[] body) {
     return new Frame(Kind.REPLY, number, ANY_CALLEE, "", message);
   }
 
-  /** The encoded refusal of this request. */
+  /** Returns an encoded frame that refuses this request. */
   byte[] refuse(Kind refusal, String reason) {
     byte[] text = shorten(reason).getBytes(StandardCharsets.UTF_8);
     return new Frame(refusal, number, ANY_CALLEE, "", text).encode();
   }
 
-  /** The reason of a refusal, as one line that is safe to print. */
+  /** Returns the reason of a refusal, as one line that is safe to print. */
   String reason() {
     return PlainText.line(shorten(new String(body, StandardCharsets.UTF_8)));
   }

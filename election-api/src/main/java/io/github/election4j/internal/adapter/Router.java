@@ -26,13 +26,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
-/** Passes the requests for one address to the member of their group. Thread-safe. */
+/** Routes each request that arrives at one address to the local member of the request's group. Thread-safe. */
 public final class Router {
 
-  /** How many replies to admin commands, and how many other replies, a group remembers. */
+  /** The number of recent replies that are cached for each group. Replies to admin commands and other replies are counted separately. */
   private static final int MAX_REPLIES = 16;
 
-  /** The member of one group. A result that fails is a refusal. */
+  /** Receives the requests of one group. A failed future is sent to the caller as a refusal. */
   public interface Receiver {
     CompletableFuture<Reply> onRequest(Request request, Origin origin);
 
@@ -46,7 +46,7 @@ public final class Router {
     this.maxFrameBytes = maxFrameBytes;
   }
 
-  /** Returns false if the group already has a member here. */
+  /** Adds the route to a member. Returns false if the group already has a member at this address. */
   public boolean tryAdd(String group, String memberId, Receiver receiver) {
     return routes.putIfAbsent(group, new Route(new WireCodec(group), memberId, receiver)) == null;
   }
@@ -59,11 +59,12 @@ public final class Router {
     return routes.isEmpty();
   }
 
-  /** As {@link ByteTransport.Handler#handle(byte[], Caller)}. The result never fails. */
+  /** Answers a request like {@link ByteTransport.Handler#handle(byte[], Caller)}. The returned future never fails. */
   public CompletableFuture<byte[]> answer(byte[] bytes, Caller caller) {
     Optional<Frame> decoded = Frame.decode(bytes, maxFrameBytes).filter(Frame::isRequest);
     if (decoded.isEmpty()) {
-      // Two servers that refused each other's refusals could exchange datagrams without end.
+      // Send no refusal, because two servers that refused each other's refusals could exchange
+      // datagrams forever.
       return CompletableFuture.completedFuture(new byte[0]);
     }
     Frame request = decoded.get();
@@ -114,7 +115,7 @@ public final class Router {
     private final int calleeHash;
     private final Receiver receiver;
 
-    /** Apart from the other replies, because heartbeats would soon displace a command. */
+    /** The replies to admin commands. They are cached separately, because replies to heartbeats would soon evict them. */
     private final RecentReplies commands = new RecentReplies();
 
     private final RecentReplies others = new RecentReplies();
@@ -151,15 +152,14 @@ public final class Router {
   }
 
   /**
-   * Gives the duplicate of a request the original's reply. The member would refuse a heartbeat or a
-   * resignation the second time, and the caller could take that refusal for the result.
+   * Caches recent replies, so that a duplicate request gets the same reply as the original. Otherwise the member would refuse a duplicate heartbeat or resignation, and the caller could mistake that refusal for the result of its request.
    */
   private static final class RecentReplies {
     private final Map<Long, CompletableFuture<Reply>> byNumber = new ConcurrentHashMap<>();
     private final Queue<Long> order = new ConcurrentLinkedQueue<>();
 
     CompletableFuture<Reply> answerOnce(long number, Supplier<CompletableFuture<Reply>> member) {
-      // The member may block, so it is called only after the map has the future of its reply.
+      // The member may block, so it is called only after the future of its reply is in the map.
       CompletableFuture<Void> accepted = new CompletableFuture<>();
       CompletableFuture<Reply> reply = accepted.thenCompose(first -> member.get());
       CompletableFuture<Reply> original = byNumber.putIfAbsent(number, reply);

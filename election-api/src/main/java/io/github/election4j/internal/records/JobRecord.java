@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What the cluster remembers about one job. Only a leader writes a record, and each write has a
+ * The state of one job, as the cluster stores it. Only a leader writes a record, and each write has a
  * higher {@link Version}. So a merge keeps the record with the higher version, which makes merging
  * idempotent and independent of the order.
  */
@@ -29,17 +29,16 @@ public record JobRecord(
   static final int MAX_SCHEDULE_LENGTH = 96;
 
   /**
-   * The name of the one record that belongs to no job. It covers the time up to the latest doubt of
-   * a leader. The record {@linkplain #isClosed is closed}, so no release lists it as a job.
+   * The name of the one record that belongs to no job. A new leader writes this record if it is in doubt, which means that the records may lack ticks that have started. The record covers the time up to the start of that leadership. It {@linkplain #isClosed is closed}, so no version of the library lists it as a job.
    */
   public static final String DOUBT = "\0doubt";
 
-  /** Parts of {@code schedule} in every release, for the members that lack the job. */
+  /** This string and {@link #AT_LEAST_ONCE} are parts of {@code schedule} in every version of the library. A member that has not scheduled the job uses them to recognize the kind of job. */
   private static final String FIXED_DELAY = "with a delay of ";
 
   private static final String AT_LEAST_ONCE = ", at least once within ";
 
-  /** The term of the leader that wrote a record, and the number of the write in its process. */
+  /** The term of the leader that wrote a record, and the sequence number of that write in the leader's process. */
   public record Version(long term, long sequence) {
 
     boolean isAfter(Version other) {
@@ -48,7 +47,7 @@ public record JobRecord(
   }
 
   /**
-   * Which ticks are left to run.
+   * Determines which ticks of a job are left to run.
    *
    * @param covered no tick up to this time may start, except for {@code open}
    * @param next the first tick after {@code covered}, by the schedule of the leader
@@ -66,7 +65,7 @@ public record JobRecord(
     }
   }
 
-  /** The latest run. Once it has {@code ended}, {@code lastOutcome} is its outcome. */
+  /** The latest run of a job. Once {@code ended} is true, the record's {@code lastOutcome} is the outcome of this run. */
   public record Start(
       Instant scheduledTime, Instant startTime, String memberId, long term, boolean ended)
       implements JobStatus.Run {}
@@ -77,7 +76,7 @@ public record JobRecord(
     schedule = schedule.substring(0, Math.min(schedule.length(), MAX_SCHEDULE_LENGTH));
   }
 
-  /** The record of a job that has not run, and is due at {@code next}. */
+  /** Returns the record of a job that has not run yet, and is due at {@code next}. */
   public static JobRecord of(
       String name, String schedule, Instant covered, Optional<Instant> next) {
     return new JobRecord(
@@ -106,7 +105,7 @@ public record JobRecord(
     return new JobRecord(name, schedule, version, plan, Optional.of(run), lastOutcome, success);
   }
 
-  /** Ends the latest run, if it is still under way. */
+  /** Returns a copy in which the latest run, if any, has ended, and which has the given outcome. */
   public JobRecord ended(Outcome outcome, Optional<Success> newSuccess) {
     Optional<Start> ended =
         start.map(run -> new Start(run.scheduledTime, run.startTime, run.memberId, run.term, true));
@@ -115,8 +114,7 @@ public record JobRecord(
   }
 
   /**
-   * Whether nothing is left to run or to report. An unknown outcome keeps a job open, because a
-   * leader that lacks the job cannot compute its next tick.
+   * Returns whether the job has nothing left to run or to report. A job whose last outcome is unknown is not closed, because a leader that has not scheduled the job cannot compute the job's next tick.
    */
   public boolean isClosed() {
     return plan.next.isEmpty()
@@ -124,7 +122,7 @@ public record JobRecord(
         && !lastOutcome.equals(Optional.of(Outcome.UNKNOWN));
   }
 
-  /** Whether the job has {@code atLeastOnceWithin}, or its description is too long to tell. */
+  /** Returns whether the job has {@code atLeastOnceWithin}. Also returns true if {@code schedule} may have been truncated, because the missing part may contain that option. */
   public boolean mayRepeat() {
     return schedule.contains(AT_LEAST_ONCE) || schedule.length() == MAX_SCHEDULE_LENGTH;
   }

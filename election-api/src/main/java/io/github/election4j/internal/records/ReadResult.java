@@ -4,15 +4,15 @@
  */
 package io.github.election4j.internal.records;
 
-/** What a new leader knows of its predecessors' ticks, once it has read the records. */
+/** The result of a new leader's read: whether the records contain all ticks that earlier leaders have started. */
 public sealed interface ReadResult {
 
-  /** The records show every tick that has started. */
+  /** The records contain every tick that has started. */
   record Certain() implements ReadResult {}
 
-  /** An earlier leader may have started a tick that the records do not show. */
+  /** An earlier leader may have started a tick that the records do not contain. */
   record InDoubt() implements ReadResult {}
 
-  /** A leader without records is assumed to have run all ticks up to this monotonic time. */
+  /** An earlier leader kept no records, and is assumed to have run all ticks up to the monotonic time {@code nanos}. */
   record AssumedUntil(long nanos) implements ReadResult {}
 }

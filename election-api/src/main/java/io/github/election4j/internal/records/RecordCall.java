@@ -4,17 +4,17 @@
  */
 package io.github.election4j.internal.records;
 
-/** A request for another member. The caller sends it, and reports the result to its receiver. */
+/** A request for another member. The caller sends the request to {@code peer}, and reports the result to {@code receiver}. */
 public record RecordCall(String peer, RecordMessage request, Receiver receiver) {
 
-  /** Exactly one of these methods must be called. */
+  /** Receives the result of a call. Exactly one of these methods must be called. */
   public interface Receiver {
 
     void onReply(RecordMessage reply, long nowNanos);
 
     void onFailure(long nowNanos);
 
-    /** The peer is a <em>legacy</em> member: its release or its transport has no envelopes. */
+    /** Reports that the peer is a <em>legacy</em> member: its version of the library or its transport does not support envelopes. */
     void onUnsupported();
   }
 }

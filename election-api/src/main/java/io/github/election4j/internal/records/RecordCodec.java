@@ -27,8 +27,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Puts a {@link RecordMessage} into an {@link Envelope}, whose kind is given by {@link #KINDS}. The
- * types are those of the manual's protocol page, except that a text is in the modified UTF-8 of
+ * Encodes a {@link RecordMessage} as an {@link Envelope}, and decodes it. {@link #KINDS} defines the kind of the envelope. The field types below are those of the manual's protocol page, except that {@code text} uses the modified UTF-8 of
  * {@link java.io.DataInput}. A time is a long of seconds since 1970 and an int of nanoseconds.
  *
  * <pre>
@@ -44,18 +43,17 @@ import java.util.Optional;
 public final class RecordCodec {
 
   /**
-   * The most bytes of records in one message. A heartbeat can wait behind an envelope on the same
-   * connection: this size delays it by 260 ms at 0.5 Mbit/s, where 192 KiB made the lease expire.
+   * The maximum size of the records in one message, in bytes. A heartbeat can be queued behind an envelope on the same connection. At 0.5 Mbit/s, this size delays the heartbeat by 260 ms, whereas 192 KiB would let the lease expire.
    */
   public static final int MAX_RECORDS_BYTES = 16 * 1_024;
 
-  /** The bytes of a body before its records. */
+  /** The number of bytes in a body before the first record. */
   private static final int BODY_HEADER_BYTES = 50;
 
-  /** The bytes of a record with all optional fields, apart from the characters of its texts. */
+  /** The encoded size of a record with all optional fields, excluding the characters of its strings. */
   private static final int FIXED_BYTES = 128;
 
-  /** The order gives the kinds of the envelopes, from 1. */
+  /** The kinds of messages. The index in this list, plus 1, is the kind of the envelope. */
   private static final List<Kind> KINDS =
       List.of(
           Kind.READ,
@@ -66,11 +64,11 @@ public final class RecordCodec {
           Kind.NOT_FOLLOWING,
           Kind.PROBE);
 
-  /** The order gives the codes on the wire, from 0. */
+  /** The outcomes of runs. The index in this list is the code on the wire. */
   private static final List<Outcome> OUTCOMES =
       List.of(Outcome.SUCCEEDED, Outcome.FAILED, Outcome.INTERRUPTED, Outcome.UNKNOWN);
 
-  /** The years of {@code LocalDate}, less a margin, so that no zone or addition overflows. */
+  /** The limit of a time, in seconds before or after 1970. It is the range of {@code LocalDate} minus a margin, so that applying a time zone or adding a duration does not overflow. */
   private static final long MAX_SECONDS = 31_000_000_000_000_000L;
 
   private interface Writer<T> {
@@ -83,18 +81,18 @@ public final class RecordCodec {
 
   private RecordCodec() {}
 
-  /** The bytes that are left for records in an envelope whose body has this limit. */
+  /** Returns the number of bytes available for records in an envelope whose body is limited to {@code maxBodyBytes}. */
   public static int maxRecordsBytes(int maxBodyBytes) {
     return Math.min(maxBodyBytes - BODY_HEADER_BYTES, MAX_RECORDS_BYTES);
   }
 
-  /** The most bytes that a job's record can take in a message, whichever member runs the job. */
+  /** Returns the maximum encoded size of a job's record, regardless of which member runs the job. */
   public static int maxSizeOf(String name, String schedule) {
     JobRecord record = JobRecord.of(name, schedule, Instant.EPOCH, Optional.empty());
     return sizeOf(record) + WireLimits.MAX_NAME_BYTES;
   }
 
-  /** At least the number of bytes that a record takes in a message. */
+  /** Returns an upper bound of the encoded size of a record, in bytes. */
   static int sizeOf(JobRecord record) {
     int member = record.start().map(run -> run.memberId().length()).orElse(0);
     return FIXED_BYTES + sizeOf(record.name()) + sizeOf(record.schedule()) + member;
@@ -108,7 +106,7 @@ public final class RecordCodec {
     return bytes;
   }
 
-  /** {@code identity} is that of the sender in a request, and 0 in a reply. */
+  /** Encodes a message. {@code identity} is the sender's identity in a request, and 0 in a reply. */
   public static Envelope encode(String sender, long identity, RecordMessage message) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -177,12 +175,12 @@ public final class RecordCodec {
     }
   }
 
-  /** The identity in an envelope that {@link #decode} has accepted. */
+  /** Returns the sender's identity from an envelope that {@link #decode} has accepted. */
   public static long identityIn(Envelope envelope) {
     return ByteBuffer.wrap(envelope.body()).getLong();
   }
 
-  /** Throws {@link UnsupportedOperationException} for a kind of a later release. */
+  /** Decodes a message. Throws {@link UnsupportedOperationException} if the kind of the envelope is unknown, because a later version of the library may send further kinds. */
   public static RecordMessage decode(Envelope envelope) throws IOException {
     if (envelope.kind() < 1 || envelope.kind() > KINDS.size()) {
       throw new UnsupportedOperationException("unknown kind of envelope: " + envelope.kind());

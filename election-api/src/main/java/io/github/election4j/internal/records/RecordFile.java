@@ -10,12 +10,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Where a persistent member saves its records (design, section 10 rule 9). No rule of safety relies
- * on the file, and no method waits for the disk. For any thread.
+ * The file in which a persistent member saves its job records (design, section 10 rule 9). No safety rule relies on the file, and no method waits for the disk. Thread-safe.
  */
 public interface RecordFile {
 
-  /** For a member without a state directory. */
+  /** An implementation that saves nothing, for a member without a state directory. */
   RecordFile NONE = new RecordFile() {};
 
   /** Returns the saved records. Later writes take the records from {@code current}. */
@@ -23,6 +22,6 @@ public interface RecordFile {
     return List.of();
   }
 
-  /** A record has changed. The next write follows the previous write after this interval. */
+  /** Reports that a record has changed. The next write of the file is due {@code interval} after the previous write, unless it is already due earlier. */
   default void onChanged(Duration interval) {}
 }

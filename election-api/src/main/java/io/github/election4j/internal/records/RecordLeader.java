@@ -18,45 +18,42 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The records of one elected leader: it first reads those of the other members, and then sends its
- * own to all members (design, section 10 rules 2 to 4). At most one call to each peer is under way,
- * so the records that change meanwhile share the next message.
+ * Replicates the job records during one leadership. The leader first reads the records of the other members, and then sends its own records to all members (design, section 10 rules 2 to 4). At most one call to each peer is in flight, so records that change during a call are batched into the next message.
  */
 public final class RecordLeader {
 
-  /** How long a change waits if no run waits for it, or if the peer has no vote. */
+  /** The interval at which changes are sent to a peer if no run waits for them, or if the peer has no vote. */
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * The first pause after a failed call, or one that came too early, if a tick or the read is
-   * waiting.
+   * The first pause before a call is retried while a tick or the read is waiting. It applies after a failed call, and after a call that was {@link PeerState#TOO_EARLY}.
    */
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** The steps of a leader, in their order. */
+  /** The phases of a leadership, in chronological order. */
   private enum Phase {
-    /** No write is allowed, because it could replace a record that is still unread. */
+    /** The leader reads the records of its peers. No write is allowed, because it could replace a record that is still unread. */
     READING,
     /** The records may lack a tick, so the peers are not told to rely on them. */
     IN_DOUBT,
-    /** A peer that has all records may rely on them. */
+    /** The records are complete, so a peer that has received all of them may rely on them. */
     COMPLETE,
-    /** No further claim follows in this term, and the peers are told so. */
+    /** The leader makes no further claim in this term, and sends its records marked as final. */
     FLUSHING
   }
 
-  /** What the latest call to a peer has shown. */
+  /** The state of a peer, according to the result of the latest call. */
   private enum PeerState {
     RESPONSIVE,
     /** The call has reached the peer before the first heartbeat, and is repeated soon. */
     TOO_EARLY,
-    /** The peer gets empty messages, with growing pauses, until it answers. */
+    /** The latest call has failed. The peer is sent messages without records, with growing pauses, until it answers. */
     FAILING,
-    /** The peer has no envelopes, and gets no call until it restarts. */
+    /** The peer does not support envelopes, and is not called again until it restarts. */
     LEGACY
   }
 
-  /** Whether a peer has the message that completes {@link #flush}. */
+  /** Whether a peer has received the message that completes {@link #flush}. */
   private enum Flush {
     NOT_SENT,
     SENT,
@@ -77,7 +74,7 @@ public final class RecordLeader {
   /** The voters must get the records up to this position without delay. */
   private long urgentPosition;
 
-  /** {@code hasFollowed} says whether this process has followed an earlier leader. */
+  /** Creates an instance for one term. {@code hasFollowed} is true if this process has followed an earlier leader. */
   RecordLeader(
       RecordStore store, LegacyMembers legacy, boolean hasFollowed, String self, long term) {
     this.hasFollowed = hasFollowed;
@@ -97,7 +94,8 @@ public final class RecordLeader {
 
   void update(Configuration current, long nowNanos) {
     tryEndRead();
-    // A predecessor that leaves may be removed before its answer arrives, and it knows the most.
+    // Keep the old configuration while the read waits for a reply. The previous leader has the
+    // newest records, and if it is leaving, it may be removed before its reply arrives.
     if (!isReading() || !awaitsAnswer()) {
       setConfiguration(current, nowNanos);
     }
@@ -118,7 +116,7 @@ public final class RecordLeader {
   }
 
   /**
-   * Another process now answers under this id. It has no records, and may be of another release.
+   * Reports that a peer has restarted. The new process may lack records, and may run another version of the library.
    */
   void onRestarted(String id) {
     Peer peer = peers.get(id);
@@ -128,7 +126,7 @@ public final class RecordLeader {
     }
   }
 
-  /** The number of other voters that meet a condition. */
+  /** Returns the number of other voters that meet a condition. */
   private int voters(Predicate<Peer> condition) {
     int count = 0;
     for (Peer peer : peers.values()) {
@@ -137,7 +135,7 @@ public final class RecordLeader {
     return count;
   }
 
-  /** Whether so many other voters form a majority, together with this leader if it counts. */
+  /** Returns whether the given number of other voters is a majority. This leader is counted in addition if {@code withSelf} is true and the leader is a voter. */
   private boolean isMajority(int others, boolean withSelf) {
     return others + (withSelf && configuration.isVoter(self) ? 1 : 0) >= configuration.quorum();
   }
@@ -145,8 +143,7 @@ public final class RecordLeader {
   // ---- reading
 
   /**
-   * Ends the read as soon as it is certain, or else when every reachable member has answered. A
-   * member without a vote proves nothing, but may hold the only records that are left.
+   * Ends the read as soon as the records are certain to be complete. Otherwise the read ends when a majority and every reachable member have answered. Members without a vote do not count towards a majority, but they are read because they may hold the only remaining records.
    */
   private void tryEndRead() {
     if (!isReading() || configuration.members().isEmpty()) {
@@ -159,11 +156,13 @@ public final class RecordLeader {
             || hasPreviousTerm(store.memory())
             || anyPeer(peer -> peer.answer.filter(this::hasPreviousTerm).isPresent());
     if (certain || (isMajority(voters(peer -> !peer.isUnread()), true) && !awaitsAnswer())) {
-      // A predecessor that has been removed is a member that has not answered, too.
+      // If this process has followed a leader, the cluster is not new. That leader may have been
+      // removed, and then counts as a member that has not answered.
       boolean isNewCluster = store.isEmpty() && !anyPeer(Peer::isUnread) && !hasFollowed;
       OptionalLong assumedNanos = legacy.ranUntilNanos();
-      // A legacy voter cannot be read, so the leader relies on what this process has witnessed. A
-      // process that has just started has witnessed nothing, and its saved records may be old.
+      // A legacy voter cannot be read, so the leader relies on the heartbeats and records that this
+      // process has received. A process that has just started has received none, and its saved
+      // records may be old.
       boolean hasWitnessed = hasFollowed || store.memory().configuration() > 0;
       if (certain
           || isNewCluster
@@ -188,8 +187,7 @@ public final class RecordLeader {
   }
 
   /**
-   * Safety: a restarted voter may have forgotten a record that it has confirmed, so it counts only
-   * after a leader has sent it all records. And majorities are certain to share a voter only if
+   * Returns whether a voter with the given {@code memory} counts towards the majority of a read. Safety: a restarted voter may have lost a record that it has confirmed, so the voter counts only after a leader has sent it all records. In addition, two majorities are certain to share a voter only if
    * their configurations are at most one change apart.
    */
   private boolean remembers(Memory memory) {
@@ -197,7 +195,7 @@ public final class RecordLeader {
         && Math.abs(memory.configuration() - configuration.id().version()) <= 1;
   }
 
-  /** Only leaders write, so a store that is complete for the previous term has all records. */
+  /** Returns whether a store is complete for the previous term. Only leaders write, so such a store has all records. */
   private boolean hasPreviousTerm(Memory memory) {
     return memory.completeTerm() > 0 && memory.completeTerm() == term - 1;
   }
@@ -206,15 +204,14 @@ public final class RecordLeader {
     return phase == Phase.READING;
   }
 
-  /** Only for a leader whose read has ended. */
+  /** Returns the result of the read. Call this method only after the read has ended. */
   public ReadResult result() {
     return result;
   }
 
   /**
    * If this leader is in doubt, records that any tick up to {@code gained} may have started. Later
-   * leaders rely on this leader's records, so they must inherit the doubt, even about jobs that
-   * this leader lacks. Must precede all other writes.
+   * leaders rely on this leader's records, so they must inherit the doubt, even for jobs that this leader has not scheduled. Call this method before any other write.
    */
   public void recordDoubt(Instant gained) {
     if (phase == Phase.IN_DOUBT) {
@@ -228,7 +225,7 @@ public final class RecordLeader {
     return phase == Phase.COMPLETE || phase == Phase.FLUSHING;
   }
 
-  /** Tells this member's store and all peers of a new phase or configuration. */
+  /** After a change of the phase or the configuration, schedules a call to each peer. If the records are complete, also updates the {@link Memory} of this member's store. */
   private void announce() {
     peers.values().forEach(peer -> peer.needsCall = true);
     if (isComplete()) {
@@ -238,7 +235,7 @@ public final class RecordLeader {
 
   // ---- writing
 
-  /** Returns the position of the write. An {@code urgent} write is sent to the voters at once. */
+  /** Writes a record and returns its position. An {@code urgent} write is sent to the voters at once. */
   public long write(JobRecord record, boolean urgent) {
     store.write(record, term);
     urgentPosition = urgent ? store.position() : urgentPosition;
@@ -246,8 +243,7 @@ public final class RecordLeader {
   }
 
   /**
-   * Whether a majority holds the records up to a position. Legacy voters are not waited for: they
-   * count once each other voter has confirmed or failed.
+   * Returns whether a majority holds the records up to a position. Legacy voters cannot confirm records, so they count towards the majority once every other voter has either confirmed the position or failed.
    */
   public boolean isCommitted(long position) {
     int holding = voters(peer -> !peer.isLegacy() && peer.held >= position);
@@ -257,8 +253,7 @@ public final class RecordLeader {
   }
 
   /**
-   * Empty if no read and no urgent write is waiting for the voters. Otherwise a number that changes
-   * whenever the read, or the position that a majority holds, advances.
+   * Returns a number that changes whenever the read advances, or the position that a majority holds advances. Returns empty if neither the read nor an urgent write is waiting for the voters.
    */
   OptionalLong progress() {
     if (isReading()) {
@@ -279,16 +274,14 @@ public final class RecordLeader {
   }
 
   /**
-   * Sends all records at once, and tells the members that no claim of this term follows. The
-   * successor may then rely on them when this leader has gone. Returns true when a majority knows
-   * that, or no further voter can learn it.
+   * Sends all records at once, marked as final, which means that no further claim follows in this term. The successor may then rely on these records after this leader has stopped. Returns true when a majority has confirmed the final records, or when all remaining voters are failing or are legacy members.
    */
   public boolean flush() {
     urgentPosition = store.position();
     if (phase != Phase.FLUSHING) {
       phase = Phase.FLUSHING;
       announce();
-      // An earlier failure says little about now, so each voter gets another call.
+      // A peer that failed earlier may have recovered, so each voter is called again.
       peers.values().stream()
           .filter(Peer::isFailing)
           .forEach(peer -> peer.state = PeerState.RESPONSIVE);
@@ -305,7 +298,7 @@ public final class RecordLeader {
 
   // ---- calls
 
-  /** Passes on the calls that are due, and returns the time until the next one. */
+  /** Passes the calls that are due to {@code calls}, and returns the nanoseconds until the next call is due. */
   long poll(long nowNanos, Consumer<RecordCall> calls) {
     long waitNanos = Long.MAX_VALUE;
     for (Peer peer : peers.values()) {
@@ -332,13 +325,13 @@ public final class RecordLeader {
     private long lastCallNanos;
     private long failingSinceNanos;
 
-    /** The position in the peer's store up to which this leader has read. */
+    /** The position in the peer's store up to which this leader has read the records. */
     private long read;
 
-    /** Present once all records of the peer are read. */
+    /** The {@link Memory} that the peer has reported. Present once all its records have been read. */
     private Optional<Memory> answer = Optional.empty();
 
-    /** The position in this leader's store up to which the peer has confirmed. */
+    /** The position in this leader's store up to which the peer has confirmed the records. */
     private long held;
 
     Peer(ConfigurationMember member, long nowNanos) {
@@ -359,7 +352,7 @@ public final class RecordLeader {
       return state == PeerState.FAILING;
     }
 
-    /** Whether it makes sense to wait for this peer. */
+    /** Returns whether a reply can be expected from this peer. */
     boolean mayAnswer() {
       return !isLegacy() && !isFailing();
     }
@@ -425,7 +418,8 @@ public final class RecordLeader {
 
     private void onRecords(RecordMessage reply) {
       state = PeerState.RESPONSIVE;
-      // After the read, a merge could change a record on which a tick of this leader relies.
+      // Ignore records that arrive after the read has ended, because a merge could change a record
+      // on which a tick of this leader relies.
       if (isReading()) {
         reply.records().forEach(store::merge);
         read = reply.through();

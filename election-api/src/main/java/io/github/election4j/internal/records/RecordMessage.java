@@ -13,35 +13,34 @@ import java.util.List;
  * @param term the term of the leader
  * @param after where the range begins, exclusive
  * @param through where the range ends, inclusive
- * @param memory what the member whose records these are can vouch for
+ * @param memory how complete the sender's store is
  */
 public record RecordMessage(
     Kind kind, long term, long after, long through, Memory memory, List<JobRecord> records) {
 
-  /** {@link RecordCodec} gives each kind its code. */
+  /** The kind of a message. {@link RecordCodec} defines the codes on the wire. */
   public enum Kind {
-    /** A new leader asks for the records of a follower, from the position {@code after}. */
+    /** A new leader asks for the records of a follower, starting after the position {@code after}. */
     READ,
-    /** The follower has more records than fit into this reply to {@link #READ}. */
+    /** A reply to {@link #READ} from a follower that has more records than fit into the reply. */
     SOME_RECORDS,
     LAST_RECORDS,
     /** A leader sends its records. Only the last message of a backlog has a {@code memory}. */
     APPEND,
     /** The follower has all records of its leader up to the position {@code through}. */
     APPENDED,
-    /** The receiver of a request does not follow its sender in that term, or not yet. */
+    /** A refusal: the receiver of the request does not, or does not yet, follow the sender in the request's term. */
     NOT_FOLLOWING,
-    /** Asks a leader to keep records. The reply, of the same kind, shows that it can. */
+    /** Asks a leader to keep records. A reply of the same kind confirms that the leader supports records. */
     PROBE
   }
 
   /**
-   * Why a store is known to have no gaps. Both values are 0 in a new process.
+   * Describes how complete a store is. Both values are 0 in a new process.
    *
    * @param configuration the version of the configuration in which the store last had all records
    *     of its leader
-   * @param completeTerm the latest term of which the store has every claim, because this process
-   *     led it, or got the last records of its leader
+   * @param completeTerm the latest term for which the store has every claim, because this process was the leader of that term, or received the final records of that term's leader
    */
   public record Memory(long configuration, long completeTerm) {
 

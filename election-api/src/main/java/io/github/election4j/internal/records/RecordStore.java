@@ -22,22 +22,22 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The records in one process. Each change gets the next <em>position</em>, so the store can list
- * what has changed since a position. Only {@link #find} and {@link #all} are for any thread.
+ * Holds the job records of one member in memory. Each change gets the next <em>position</em>, so the store can list
+ * what has changed since a position. Only {@link #find} and {@link #all} may be called from any thread.
  */
 public final class RecordStore {
 
   static final long MAX_BYTES = 10_000_000;
 
-  /** The heap that a record takes apart from its texts. 10,000 jobs always fit. */
+  /** The heap size of a record, excluding its strings. The records of 10,000 jobs always fit into {@link #MAX_BYTES}. */
   private static final int RECORD_BYTES = 600;
 
-  /** A rollback within this time still finds the record of a job that a deployment has removed. */
+  /** How long an overdue record is kept. If a deployment removes a job, a rollback within this time still finds the job's record. */
   private static final Duration RETENTION = Duration.ofDays(1);
 
   private static final Duration SAVE_INTERVAL = Duration.ofSeconds(1);
 
-  /** Pollers change their records all the time, and a later run replaces a lost run anyway. */
+  /** The interval at which the records of {@linkplain #isPoller frequent jobs} are saved. These records change constantly, and a later run replaces a lost run anyway. */
   private static final Duration POLLER_INTERVAL = Duration.ofMinutes(1);
 
   private record Entry(JobRecord record, long position) {}
@@ -52,8 +52,8 @@ public final class RecordStore {
   private Memory memory = Memory.NONE;
 
   /**
-   * The record of a job that this member has scheduled neither expires nor is evicted. {@code
-   * maxBatchBytes} limits the records in one message.
+   * Creates an empty store. The record of a job that this member has scheduled neither expires nor is evicted. {@code
+   * maxBatchBytes} limits the size of the records in one message.
    */
   public RecordStore(Predicate<String> isScheduledHere, int maxBatchBytes) {
     isKept = isScheduledHere.or(JobRecord.DOUBT::equals);
@@ -61,11 +61,12 @@ public final class RecordStore {
   }
 
   /**
-   * Takes the records from a file, and keeps that file up to date. Safety: the file may lack the
+   * Loads the records from a file, and keeps that file up to date. Safety: the file may lack the
    * latest claims, so the store's {@link Memory} stays empty.
    */
   public void restore(RecordFile file) {
-    // A restarted member gets the doubt from its leader, or is in doubt itself.
+    // The DOUBT record is not saved. A restarted member either receives that record from its
+    // leader, or becomes a leader that is in doubt itself.
     Predicate<JobRecord> isSaved = record -> !record.name().equals(JobRecord.DOUBT);
     file.open(() -> byName.values().stream().map(Entry::record).filter(isSaved))
         .forEach(this::merge);
@@ -79,7 +80,7 @@ public final class RecordStore {
   }
 
   /**
-   * Whether the job has a fixed delay, or ticks that are at most {@link #POLLER_INTERVAL} apart.
+   * Returns whether the job has a fixed delay, or ticks that are at most {@link #POLLER_INTERVAL} apart.
    */
   private static boolean isPoller(JobRecord record) {
     Optional<Instant> limit = record.start().map(run -> run.scheduledTime().plus(POLLER_INTERVAL));
@@ -91,12 +92,12 @@ public final class RecordStore {
     return Optional.ofNullable(byName.get(name)).map(Entry::record);
   }
 
-  /** In no particular order. */
+  /** Returns the records that have not expired, in no particular order. */
   public Stream<JobRecord> all(Instant now) {
     return byName.values().stream().map(Entry::record).filter(record -> !isExpired(record, now));
   }
 
-  /** A copy, in the order of the changes. */
+  /** Returns a copy of all records, in the order of their latest changes. */
   public List<JobRecord> inOrder() {
     return List.copyOf(byPosition.values());
   }
@@ -133,10 +134,10 @@ public final class RecordStore {
       bytes += heapBytes(record);
       onChanged.accept(record);
       if (bytes > MAX_BYTES) {
-        // More than necessary, so that the next records do not each cause a pass.
+        // Evict down to 90% of the limit, so that each further record does not cause another scan.
         Predicate<JobRecord> evictable =
             old -> bytes > MAX_BYTES / 10 * 9 && !isKept.test(old.name());
-        // Closed jobs go first, because the loss of another record can repeat a tick.
+        // Evict closed jobs first, because losing the record of any other job can repeat a tick.
         removeIf(evictable.and(JobRecord::isClosed));
         removeIf(evictable);
       }
@@ -148,8 +149,7 @@ public final class RecordStore {
   }
 
   /**
-   * Removes expired records, and those that no write in {@code term} could replace. The latter
-   * exist only if terms have decreased, as when a new cluster has formed with a wrong clock.
+   * Removes expired records, and records of a higher term, which no write in {@code term} could replace. Records of a higher term exist only if terms have decreased, as when a new cluster has formed with a wrong clock.
    */
   void removeOutdated(long term, Instant now) {
     removeIf(record -> record.version().term() > term || isExpired(record, now));
@@ -160,7 +160,7 @@ public final class RecordStore {
     return now.minus(RETENTION).isAfter(due) && !isKept.test(record.name());
   }
 
-  /** Tests the records from the one that has changed least recently. */
+  /** Removes the matching records, testing the least recently changed record first. */
   private void removeIf(Predicate<JobRecord> unwanted) {
     for (Iterator<JobRecord> records = byPosition.values().iterator(); records.hasNext(); ) {
       JobRecord record = records.next();
@@ -172,14 +172,14 @@ public final class RecordStore {
     }
   }
 
-  /** A message with as many of the records after a position as fit, and without a memory. */
+  /** Returns a message with as many of the records after the given position as fit. The message has an empty {@link Memory}. */
   RecordMessage changesAfter(long after, Kind kind, long term) {
     List<JobRecord> records = new ArrayList<>();
     long through = position;
     int size = 0;
     for (Map.Entry<Long, JobRecord> entry : byPosition.tailMap(after, false).entrySet()) {
       size += RecordCodec.sizeOf(entry.getValue());
-      // The first record always goes in, or the receiver would ask for the same range without end.
+      // Always include the first record, or the receiver would request the same range forever.
       if (size > maxBatchBytes && !records.isEmpty()) {
         through = entry.getKey() - 1;
         break;

@@ -13,16 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One member's part in keeping the records: as a follower it answers its leader, and as the elected
- * leader it has a {@link RecordLeader}. It sends nothing until a member has a job. The caller
- * reports what happens, and then calls {@link #update} and {@link #poll}. Not thread-safe.
+ * Replicates the job records for one member. On a follower, this class answers the leader's requests. On the elected leader, it delegates to a {@link RecordLeader}. Nothing is sent until a member has a job. The caller reports each event, and then calls {@link #update} and {@link #poll}. Not thread-safe.
  */
 public final class Replication {
 
   private static final long PROBE_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long SWEEP_NANOS = TimeUnit.HOURS.toNanos(1);
 
-  /** No record expires so soon after the start, because its job may not be registered yet. */
+  /** The time after the start during which no record expires, because a record's job may not be registered yet. */
   private static final long STARTUP_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final RecordStore store;
@@ -52,7 +50,7 @@ public final class Replication {
     this.legacy = legacy;
   }
 
-  /** This member has a job or leads a timetable, so the cluster needs records. */
+  /** Reports that the cluster needs records, because this member has a job, or its {@code Timetable} has begun an active leadership. */
   public void onNeeded() {
     wanted = true;
   }
@@ -61,25 +59,25 @@ public final class Replication {
     leader.ifPresent(own -> own.onRestarted(id));
   }
 
-  /** Present while this member is the elected leader, and its read has ended. */
+  /** Returns the {@link RecordLeader} if this member is the elected leader and its read has ended. */
   public Optional<RecordLeader> writer() {
     return leader.filter(own -> !own.isReading());
   }
 
-  /** As {@link RecordLeader#progress}; empty unless this member is the elected leader. */
+  /** Returns {@link RecordLeader#progress}, or empty unless this member is the elected leader. */
   public OptionalLong progress() {
     return leader.map(RecordLeader::progress).orElse(OptionalLong.empty());
   }
 
-  /** Whether this member follows a leader that has sent it all records. */
+  /** Returns whether this member follows a leader that has sent it all records. */
   public boolean isCaughtUp() {
     return hasLeader && isCaughtUp;
   }
 
-  /** Takes the present state of the cluster. */
+  /** Applies the current term, leader and configuration, and periodically removes outdated records. */
   public void update(Members members, long nowNanos, Instant wall) {
-    // Safety: a replica enters another cluster with another identity. The versions of two clusters'
-    // configurations say nothing about a common voter.
+    // Safety: a new identity means that this replica has joined another cluster. Reset the Memory,
+    // because similar configuration versions in two different clusters do not imply a common voter.
     if (identity != 0 && identity != members.identityOf(members.self())) {
       store.setMemory(Memory.NONE);
     }
@@ -109,7 +107,7 @@ public final class Replication {
   }
 
   /**
-   * Answers a request of {@code sender}. {@link #update} must have had the same {@code members}.
+   * Answers a request from {@code sender}. {@link #update} must have been called with the same {@code members}.
    */
   public RecordMessage answer(String sender, RecordMessage request, Members members) {
     if (request.kind() == Kind.PROBE) {
@@ -136,7 +134,8 @@ public final class Replication {
 
   private RecordMessage append(RecordMessage request) {
     request.records().forEach(store::merge);
-    // A range that begins later leaves a gap, because this process has started since.
+    // A range that begins after held would leave a gap, so it is not confirmed. This happens if
+    // this process has restarted since the leader sent the earlier records.
     if (request.after() <= held) {
       held = Math.max(held, request.through());
       long version = request.memory().configuration();
@@ -150,12 +149,12 @@ public final class Replication {
     return RecordMessage.of(Kind.APPENDED, term, held);
   }
 
-  /** Ends a run of a leadership that is over. A later leader's record of that job prevails. */
+  /** Records the end of a run after this member's leadership in {@code ledTerm} has ended. A later leader's record of the same job takes precedence. */
   public void writeLate(JobRecord record, long ledTerm) {
     store.write(record, ledTerm);
   }
 
-  /** Passes on the calls that are due, and returns the time until the next one. */
+  /** Passes the calls that are due to {@code calls}, and returns the nanoseconds until the next call is due. */
   public long poll(Members members, long nowNanos, Consumer<RecordCall> calls) {
     if (leader.isPresent()) {
       return leader.get().poll(nowNanos, calls);
@@ -179,7 +178,7 @@ public final class Replication {
     return Long.MAX_VALUE;
   }
 
-  /** Finds out whether the leader of one term keeps records. Its silence would not tell. */
+  /** Finds out whether the leader of one term keeps records. A follower must ask, because a leader that supports records sends none until they are needed. */
   private final class Probe implements RecordCall.Receiver {
 
     private final long leaderTerm;
