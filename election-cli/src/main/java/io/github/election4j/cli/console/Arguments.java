@@ -19,7 +19,10 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The given options. An invalid value is refused at once, or collected with all other faults. */
+/**
+ * The parsed options of a subcommand. An invalid value causes a {@link UsageException} immediately,
+ * or, after {@link #collectFaults}, is reported together with all other errors.
+ */
 public final class Arguments {
 
   private static final Pattern PLACE = Pattern.compile("(?!--).*?:([0-9]{1,9}): ");
@@ -38,14 +41,19 @@ public final class Arguments {
     this.program = List.copyOf(program);
   }
 
-  /** The source of an option: its name there, and the line if it is in a file. */
+  /**
+   * Where an option was set: its name in that source, and the file and line if it came from a file.
+   */
   public record Source(String file, int line, String name) {
 
     static Source of(String name) {
       return new Source("", 0, name);
     }
 
-    /** The start of a message about the option, in a form in which editors find the line. */
+    /**
+     * Returns the prefix {@code FILE:LINE:} for an error message, in the format that editors
+     * recognize, or an empty string if the option did not come from a file.
+     */
     public String place() {
       return file.isEmpty() ? "" : "%s:%d: ".formatted(file, line);
     }
@@ -56,7 +64,10 @@ public final class Arguments {
     }
   }
 
-  /** {@code text} is the option as it was written, before a list was split into its values. */
+  /**
+   * An option that was set. {@code text} is its value as written, before it was split into {@code
+   * values}.
+   */
   private record Given(List<String> values, String text, Source source) {}
 
   @FunctionalInterface
@@ -65,7 +76,7 @@ public final class Arguments {
     T read() throws UsageException;
   }
 
-  /** {@code texts} has one text for each time that the option is given. */
+  /** Sets an option. {@code texts} has one string for each occurrence of the option. */
   void put(Options.Option option, List<String> texts, Source source) {
     List<String> values = texts.stream().flatMap(text -> option.split(text).stream()).toList();
     given.put(option.name(), new Given(values, String.join(",", texts), source));
@@ -90,19 +101,28 @@ public final class Arguments {
     }
   }
 
-  /** Collects the fault of an option, unless its written form is refused already. */
+  /**
+   * Records an error in the syntax of an option's value, unless the option already has such an
+   * error.
+   */
   void refuse(String name, String fault) {
     if (refused.add(name)) {
       addFault(fault);
     }
   }
 
-  /** Whether the written form of an option is refused. Its other faults only follow from that. */
+  /**
+   * Returns whether {@link #refuse} has recorded a syntax error for the option. Any further errors
+   * in that option are only consequences of the syntax error.
+   */
   public boolean isRefused(String name) {
     return refused.contains(name);
   }
 
-  /** All names in this class are without the leading {@code --}. */
+  /**
+   * Returns whether the option is set. All methods of this class take option names without the
+   * leading {@code --}.
+   */
   public boolean has(String name) {
     return given.containsKey(name);
   }
@@ -111,12 +131,15 @@ public final class Arguments {
     return find(name).map(Given::values).orElse(List.of());
   }
 
-  /** The text of an option, with any comma at its end. */
+  /** Returns the value of an option as written, including any trailing comma. */
   Optional<String> text(String name) {
     return find(name).map(Given::text);
   }
 
-  /** The source of an option; for a missing option, its name on the command line. */
+  /**
+   * Returns where an option was set. If the option is not set, the source has the option's
+   * command-line name.
+   */
   public Source source(String name) {
     return find(name).map(Given::source).orElse(Source.of("--" + name));
   }
@@ -165,7 +188,10 @@ public final class Arguments {
     return optional(name, reader).orElse(other);
   }
 
-  /** From now on invalid values are collected, and count as not given. */
+  /**
+   * Makes {@link #optional} and {@link #get} record an invalid value as an error instead of
+   * throwing, and treat the option as not set.
+   */
   public void collectFaults() {
     collecting = true;
   }
@@ -191,12 +217,18 @@ public final class Arguments {
     faults.addAll(wrong.reasons());
   }
 
-  /** The options for a reader of the library. Its faults are collected. */
+  /**
+   * Returns the options as a source for the library's property parsers. Their errors are collected
+   * instead of thrown.
+   */
   public PropertySource properties() {
     return new OptionProperties(this, fault -> collect(new UsageException(fault)));
   }
 
-  /** Runs a reader of the library, and throws its faults at once. */
+  /**
+   * Applies one of the library's property parsers to the options, and throws immediately if the
+   * parser reports errors.
+   */
   <T> T read(Function<PropertySource, T> reader) throws UsageException {
     List<String> found = new ArrayList<>();
     T value = reader.apply(new OptionProperties(this, found::add));
@@ -206,7 +238,9 @@ public final class Arguments {
     return value;
   }
 
-  /** Throws if a fault was collected. Faults in a file come first, in the order of its lines. */
+  /**
+   * Throws if any errors were collected. Errors in a file are listed first, ordered by line number.
+   */
   public void refuseFaults() throws UsageException {
     if (hasFaults()) {
       throw new UsageException(

@@ -23,10 +23,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The options that name the cluster for all subcommands. */
+/** The options with which all subcommands specify the cluster: its members, replicas and groups. */
 public final class ClusterOptions {
 
-  /** The heap that the image allows is sized for this number. */
+  /**
+   * The most groups for one command. The maximum heap of the runtime image is sized for this
+   * number.
+   */
   public static final int MAX_GROUPS = 10_000;
 
   private ClusterOptions() {}
@@ -57,7 +60,10 @@ public final class ClusterOptions {
     return Settings.named(key).orElseThrow();
   }
 
-  /** The command line overrides the environment also if they name the cluster in different ways. */
+  /**
+   * Removes cluster options from the environment if the command line specifies the cluster in
+   * another way. For example, {@code --replicas} overrides {@code ELECTION_MEMBERS}.
+   */
   static void dropOverriddenCluster(Arguments arguments) {
     Predicate<String> typed =
         name -> arguments.has(name) && arguments.source(name).name().startsWith("--");
@@ -72,7 +78,10 @@ public final class ClusterOptions {
     }
   }
 
-  /** All given groups without duplicates. Blocks if they are read from a file. */
+  /**
+   * Returns the groups of {@code --group} and {@code --groups} without duplicates, or the group
+   * "default" if there are none. Blocks while it reads a file.
+   */
   public static List<String> groups(Arguments arguments) throws UsageException {
     Optional<Path> file = arguments.optional("groups", PropertyValues::file);
     dropUnusedVariable(arguments);
@@ -85,7 +94,10 @@ public final class ClusterOptions {
     return groups.isEmpty() ? List.of("default") : List.copyOf(groups);
   }
 
-  /** The values of the option group without duplicates; none if it is not given. Blocks. */
+  /**
+   * Returns the values of {@code --group} without duplicates, or an empty list if the option is not
+   * set. Blocks while it checks for files with the same names.
+   */
   private static List<String> namedGroups(Arguments arguments) throws UsageException {
     if (arguments.isRefused("group")) {
       return List.of();
@@ -94,7 +106,8 @@ public final class ClusterOptions {
     requireFew(arguments.source("group").toString(), groups);
     for (String group : groups) {
       File file = new File(group);
-      // A group is often named after its program.
+      // Groups are often named after their program, so an executable without an extension causes no
+      // warning.
       if (file.isFile() && (group.contains(".") || !file.canExecute())) {
         arguments.warn(
             "%s is '%s', and a file of this name exists; to read the groups from it, use --groups"
@@ -112,10 +125,13 @@ public final class ClusterOptions {
     }
   }
 
-  /** The option groups replaces ELECTION_GROUP, which every program of a leader inherits. */
+  /**
+   * Ignores {@code ELECTION_GROUP} if the option {@code groups} is set, because every program that
+   * a leader runs inherits that variable.
+   */
   static void dropUnusedVariable(Arguments arguments) {
     if (arguments.has("groups") && arguments.source("group").name().equals("ELECTION_GROUP")) {
-      // Any other variable overrides the file.
+      // All other environment variables override the configuration file, so warn of this exception.
       if (arguments.source("groups").line() > 0) {
         arguments.warn(
             "%s is given, so ELECTION_GROUP (%s) is not used"
@@ -127,7 +143,7 @@ public final class ClusterOptions {
     }
   }
 
-  /** Looks no name up. */
+  /** Parses the option {@code --replicas}, if it is set, without any DNS lookup. */
   public static Optional<ReplicaList> replicas(Arguments arguments) throws UsageException {
     if (arguments.has("replicas") && arguments.has("member")) {
       throw new UsageException(
@@ -140,7 +156,7 @@ public final class ClusterOptions {
 
   private static ReplicaList replicaList(String text, TransportProvider transport) {
     try {
-      // A client founds no cluster, so a comma after the only entry does no harm.
+      // A client never bootstraps a cluster, so a trailing comma after a single entry is harmless.
       ReplicaList list = ReplicaList.parse(String.join(",", WrittenList.entries(text)));
 
       if (list.entries().stream().allMatch(entry -> transport.addressFault(entry).isEmpty())) {
@@ -168,7 +184,10 @@ public final class ClusterOptions {
     return members;
   }
 
-  /** Reads the members of a cluster of any transport. A message begins with {@code what}. */
+  /**
+   * Parses members whose addresses have the format of the selected transport. Error messages begin
+   * with {@code what}.
+   */
   public static List<Member> readAll(String what, List<String> texts, Arguments arguments)
       throws UsageException {
     Arguments members = asMembers(what, texts);
@@ -183,7 +202,10 @@ public final class ClusterOptions {
     return readAll(what, List.of(text), arguments).getFirst();
   }
 
-  /** Refuses addresses that lead to the own machine on each machine. */
+  /**
+   * Rejects wildcard addresses such as 0.0.0.0, with which each member would connect to its own
+   * machine.
+   */
   public static void requireReachable(String what, List<Member> members) throws UsageException {
     asMembers(what, List.of()).read(source -> ElectionProperties.checkReachable(source, members));
   }
@@ -198,7 +220,10 @@ public final class ClusterOptions {
         .required("member", PropertyValues.oneOf(members, "--member or ELECTION_MEMBERS"));
   }
 
-  /** The texts as the values of the option member, which messages call {@code what}. */
+  /**
+   * Returns arguments in which {@code texts} are the values of the option {@code member}. Error
+   * messages refer to that option as {@code what}.
+   */
   private static Arguments asMembers(String what, List<String> texts) {
     Arguments arguments = new Arguments(List.of(), List.of());
     arguments.put("member", texts, Arguments.Source.of(what));

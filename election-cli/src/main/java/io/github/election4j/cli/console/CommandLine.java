@@ -12,7 +12,10 @@ import java.util.Optional;
 public record CommandLine(
     List<Subcommand> subcommands, Terminal terminal, Map<String, String> environment) {
 
-  /** Returns when all messages are written, or after a short wait if they are not read. */
+  /**
+   * Runs the command and returns its exit status. Waits until all messages have been written to
+   * standard error, but only briefly if that stream is not being read.
+   */
   public int run(List<String> words) throws InterruptedException {
     int status = dispatch(words);
     terminal.flushMessages();

@@ -7,14 +7,16 @@ package io.github.election4j.cli.console;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Names groups in a message, which stays short however many there are. */
+/** Formats a list of groups for a message, and abbreviates a long list. */
 public final class GroupNames {
 
   private static final int MAX_NAMED = 5;
 
   private GroupNames() {}
 
-  /** Such as {@code group 'a'} or {@code 7 groups ('a', 'b', 'c', 'd', 'e', ...)}. */
+  /**
+   * Returns a string such as {@code group 'a'} or {@code 7 groups ('a', 'b', 'c', 'd', 'e', ...)}.
+   */
   public static String some(List<String> groups) {
     String names = groups.stream().limit(MAX_NAMED).collect(Collectors.joining("', '", "'", "'"));
     return groups.size() == 1

@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a file with the name of a group on each line, or with one list of names. Each name starts
- * an election that stays on record, so a line that has more than one reading is refused.
+ * Reads a file that contains one group name per line, or a single list of names. An ambiguous line
+ * is rejected, because each name starts an election that remains in the state directory.
  */
 final class GroupsFile {
 
@@ -24,7 +24,10 @@ final class GroupsFile {
 
   private static final String SEPARATOR = "[,;\t]";
 
-  /** A # directly after a character of a name is part of the name, and is refused with it. */
+  /**
+   * Matches the # that starts a comment. A # directly after a character of a name is treated as
+   * part of the name, which makes the name invalid.
+   */
   private static final Pattern COMMENT = Pattern.compile("(?:^\"?|(?<=[\\s\\p{Z},;]))#");
 
   private static final Pattern FOREIGN_COMMENT =
@@ -39,7 +42,7 @@ final class GroupsFile {
 
   private static final String QUOTES = "\"'\u2018\u2019\u201a\u201b\u201c\u201d\u201e\u201f";
 
-  /** A line without its comment. */
+  /** A line of the file, with any comment removed. */
   private record Row(int number, String text, List<String> cells) {
 
     boolean goesOn() {
@@ -49,7 +52,7 @@ final class GroupsFile {
 
   private GroupsFile() {}
 
-  /** The names in their order, with duplicates. Blocks. */
+  /** Returns the group names in the order of the file, including duplicates. Blocks. */
   static List<String> read(Source option, Path file, Consumer<String> warnings)
       throws UsageException {
     List<Row> rows = rows(TextFile.lines(option, file, EXPECTED));
@@ -115,9 +118,10 @@ final class GroupsFile {
   }
 
   /**
-   * Whether a separator at the end of a line stands for an empty column, and not for a list that
-   * goes on. A table has a header, or as a spreadsheet writes it, equally many separators on each
-   * line and no blanks behind them.
+   * Returns whether the rows form a table, in which a trailing separator marks an empty column
+   * instead of a list that continues on the next line. The rows form a table if they have a header,
+   * or if they look like a spreadsheet export: the same number of separators on each line, and no
+   * space after a separator.
    */
   private static boolean isTable(List<Row> rows) {
     List<String> first = rows.getFirst().cells();
@@ -166,7 +170,10 @@ final class GroupsFile {
     return cell.contains(" ") ? "one name on a line, with no second column or space: " : "";
   }
 
-  /** Such cells are groups wherever they stand, and not the columns of a table. */
+  /**
+   * Returns whether the cells differ only in their numbers, like shard-1 and shard-2. Such cells
+   * are always read as group names, never as the columns of a table.
+   */
   private static boolean differInNumbersOnly(List<String> cells) {
     String form = form(cells.getFirst());
     return form.chars().anyMatch(Character::isLetter)
@@ -181,7 +188,10 @@ final class GroupsFile {
     return new IllegalArgumentException(quote(found) + "; expected " + expected);
   }
 
-  /** Leaves out what follows a =, which is a secret if the file is one of variables. */
+  /**
+   * Quotes a line for an error message. Omits everything after an equals sign, which may be a
+   * secret if the file actually contains environment variables.
+   */
   private static String quote(String text) {
     int equals = text.indexOf('=');
     return TextFile.quote(equals < 0 ? text : text.substring(0, equals) + "=...");

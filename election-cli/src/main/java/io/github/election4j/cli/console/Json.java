@@ -13,14 +13,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** One JSON object (RFC 8259) on one line. */
+/** Writes and parses a JSON object (RFC 8259) on a single line. */
 public final class Json {
 
-  /** The possessive loop needs no stack for a long string. */
+  /**
+   * Matches a JSON string. The possessive quantifier prevents a stack overflow on a long string.
+   */
   private static final String STRING =
       "\"((?:[^\"\\\\]|\\\\[\"\\\\/bfnrt]|\\\\u[0-9a-fA-F]{4})*+)\"";
 
-  /** A name and its value, after the brace or the comma before them. */
+  /** Matches the name and value of a field, including the preceding brace or comma. */
   private static final Pattern FIELD =
       Pattern.compile(
           "\\G(?:^\\{|(?!^),)\\s*%s\\s*:\\s*(?:%1$s|([-+.\\p{Alnum}]+))\\s*".formatted(STRING));
@@ -31,7 +33,11 @@ public final class Json {
 
   private final StringBuilder text = new StringBuilder("{");
 
-  /** Takes names, each with a value: text, unless JSON has a type for it. Empty means null. */
+  /**
+   * Adds fields, given as alternating names and values. Numbers, booleans, lists and {@code Json}
+   * objects keep their type, an empty {@code Optional} becomes null, and any other value becomes a
+   * string.
+   */
   public Json put(Object... fields) {
     for (int index = 0; index < fields.length; index += 2) {
       text.append(text.length() > 1 ? "," : "").append(json(fields[index]));
@@ -62,7 +68,7 @@ public final class Json {
       if (point == '"' || point == '\\') {
         quoted.append('\\').appendCodePoint(point);
       } else if (point < ' ' || (point >= 0xd800 && point < 0xe000)) {
-        // UTF-8 cannot encode half of a surrogate pair, but an escape can.
+        // UTF-8 cannot encode an unpaired surrogate, but a JSON escape sequence can.
         quoted.append("\\u%04x".formatted(point));
       } else {
         quoted.appendCodePoint(point);
@@ -71,7 +77,10 @@ public final class Json {
     return quoted.append('"').toString();
   }
 
-  /** The values of an object as text, in order, without null values. Throws for other text. */
+  /**
+   * Parses a JSON object without nested values, and returns its fields as strings in their original
+   * order. Null fields are omitted. Throws {@link IllegalArgumentException} for any other input.
+   */
   public static Map<String, String> readFlat(String line) {
     Map<String, String> values = new LinkedHashMap<>();
     String object = line.strip();
@@ -91,7 +100,10 @@ public final class Json {
     return values;
   }
 
-  /** The value of the string with which a text begins. Throws for other text. */
+  /**
+   * Returns the value of the JSON string at the start of {@code text}. Throws {@link
+   * IllegalArgumentException} if {@code text} does not start with a JSON string.
+   */
   public static String readString(String text) {
     Matcher string = QUOTED.matcher(text);
     if (!string.lookingAt()) {

@@ -18,12 +18,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
 
 /**
- * Lines for a stream that may be read slowly or not at all. A full pipe blocks only the queue's own
- * platform thread. Thread-safe; adding a line never waits. Lines without a reader are lost.
+ * A queue of lines for a stream that may be read slowly or not at all. A full pipe blocks only the
+ * queue's own platform thread, so adding a line never blocks. Lines are lost if the reader has
+ * closed the stream. Thread-safe.
  */
 public final class LineQueue {
 
-  /** The most waiting lines, not counting the ones that are never dropped. */
+  /**
+   * The queue length at which {@link #offer} drops lines. {@link #print} may exceed this length.
+   */
   static final int CAPACITY = 1_024;
 
   private final OutputStream stream;
@@ -36,7 +39,10 @@ public final class LineQueue {
   private boolean writing;
   private long writingSinceNanos;
 
-  /** A line, or a gap for dropped lines, whose text has their number. */
+  /**
+   * A queued line, or a placeholder for dropped lines. The placeholder's text is computed from
+   * {@code missing}, the number of dropped lines.
+   */
   private static final class Entry {
     private final LongFunction<String> text;
     private long missing;
@@ -49,7 +55,7 @@ public final class LineQueue {
   /** The stream must be unbuffered, and only this queue may write to it. */
   public LineQueue(String name, OutputStream stream) {
     this.stream = stream;
-    // Not with the first line, because then it may be impossible to start a thread.
+    // Start the thread now, because that may be impossible by the time of the first line.
     Thread.ofPlatform().daemon().name(name).start(this::writeAll);
   }
 
@@ -58,13 +64,16 @@ public final class LineQueue {
     add(line, Optional.empty());
   }
 
-  /** Drops the line if too many wait. One line, made from their number, replaces dropped lines. */
+  /**
+   * Adds a line, or drops it if the queue is full. Consecutive dropped lines are replaced by a
+   * single notice, which {@code dropNotice} creates from their count.
+   */
   public void offer(String line, LongFunction<String> dropNotice) {
     add(line, Optional.of(dropNotice));
   }
 
   private void add(String line, Optional<LongFunction<String>> dropNotice) {
-    // The text may come from an unknown client, and the reader may be a terminal.
+    // Sanitize the text: it may come from an unknown client, and may be shown on a terminal.
     String text = PlainText.lines(line);
     lock.lock();
     try {
@@ -82,7 +91,10 @@ public final class LineQueue {
     }
   }
 
-  /** Whether all lines are written in time. Does not wait for a write that has hung for longer. */
+  /**
+   * Waits until all lines have been written, and returns false on timeout. If a write is already
+   * blocked, the timeout is measured from the start of that write.
+   */
   public boolean awaitWritten(Duration timeout) throws InterruptedException {
     long start = System.nanoTime();
     lock.lock();

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.ResourceBundle;
 
 /**
- * Writes the library's warnings, and the INFO lines of the core, to standard error. INFO lines that
- * only repeat an event go to a child logger of the core, and so are left out.
+ * Writes the library's warnings, and the INFO messages of the core, to standard error. INFO
+ * messages that only repeat an event are omitted, because the core logs them to a child logger.
  */
 public final class MessageLoggers extends System.LoggerFinder {
 
@@ -56,7 +56,7 @@ public final class MessageLoggers extends System.LoggerFinder {
     }
 
     private void write(Level level, String message) {
-      // An exception may contain text from an unknown client.
+      // Sanitize the message, because an exception may contain text from an unknown client.
       String time = Timestamps.timeOfDay(Instant.now());
       System.err.println(PlainText.line(time + "  " + level + " " + name + ": " + message));
     }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Presents the options to the library's readers, and words their faults with their sources. */
+/**
+ * Adapts the options to the library's property parsers, and adds the source of an option to each
+ * error message.
+ */
 record OptionProperties(Arguments arguments, Consumer<String> faults) implements PropertySource {
 
   @Override

@@ -25,7 +25,10 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
       new Options(List.of(), false, false)
           .add("help | show this text and exit\nversion | show the version and exit");
 
-  /** Without a placeholder the option takes no value; without a variable none replaces it. */
+  /**
+   * The definition of an option. An empty {@code placeholder} means that the option takes no value.
+   * An empty {@code variable} means that no environment variable sets the option.
+   */
   public record Option(
       String name, String placeholder, boolean repeatable, String help, String variable) {
 
@@ -37,7 +40,10 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
           form[0], form.length > 1 ? form[1] : "", form.length > 2, parts[1], variable);
     }
 
-    /** The help begins with the description, and names the variable and the default. */
+    /**
+     * Creates the option for a setting. Its help text consists of the description, the environment
+     * variable and the default.
+     */
     static Option of(Setting setting, String description) {
       StringJoiner help = new StringJoiner("; ").add(description);
       if (!setting.variable().isEmpty()) {
@@ -78,12 +84,15 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
     }
   }
 
-  /** Adds an option for each line: {@code name PLACEHOLDER * | help | VARIABLE}, * to repeat it. */
+  /**
+   * Adds an option for each line of the form {@code name PLACEHOLDER * | help | VARIABLE}. The
+   * asterisk marks an option that can be repeated.
+   */
   public Options add(String lines) {
     return add(lines.lines().map(Option::of));
   }
 
-  /** Adds an option for each of these rows of the table of settings. */
+  /** Adds an option for each of the given settings. */
   public Options add(List<Setting> settings) {
     return add(settings.stream().map(setting -> Option.of(setting, setting.help())));
   }
@@ -96,12 +105,12 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
     return new Options(Stream.concat(all.stream(), added).toList(), takesWords, takesProgram);
   }
 
-  /** Accepts words that belong to no option, anywhere on the command line. */
+  /** Returns options that also accept positional arguments, anywhere on the command line. */
   public Options words() {
     return new Options(all, true, takesProgram);
   }
 
-  /** Accepts the command line of another program after {@code --}. */
+  /** Returns options that also accept the command line of another program after {@code --}. */
   public Options program() {
     return new Options(all, takesWords, true);
   }
@@ -132,11 +141,14 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
     return arguments;
   }
 
-  /** {@code builderFrom} reads a variable for each setting, and a user may expect that here too. */
+  /**
+   * Warns of environment variables that the command ignores. The library's {@code builderFrom}
+   * reads a variable for every setting, so a user may expect the command to do the same.
+   */
   void warnOfUnreadVariables(Map<String, String> environment, Arguments arguments) {
     for (Option option : all) {
       String variable = "ELECTION_" + option.name.toUpperCase(Locale.ROOT).replace('-', '_');
-      // The command sets ELECTION_ID for its program, which may call the command in turn.
+      // ELECTION_ID is exempt: the command sets it for its program, which may run the command too.
       if (!environment.getOrDefault(variable, "").isBlank()
           && !variable.equals(option.variable)
           && !variable.equals("ELECTION_ID")
@@ -213,7 +225,10 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
     return table.toString();
   }
 
-  /** Suggests a similar known word; {@code other} if there is none. */
+  /**
+   * Returns a "did you mean" suffix with the known word that resembles {@code word}, or {@code
+   * other} if no known word is similar.
+   */
   public static String guess(String prefix, String word, Collection<String> known, String other) {
     return Settings.suggest(word, known)
         .map(meant -> "; did you mean " + prefix + meant + "?")

@@ -18,9 +18,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads options from a file in the format of {@link java.util.Properties}, in UTF-8, without their
- * {@code --}. An option without a value is {@code true} or {@code false}. An entry that the format
- * would read differently from what its author probably meant is refused.
+ * Reads options from a UTF-8 file in the format of {@link java.util.Properties}. The keys are the
+ * option names without {@code --}. An option that takes no value is set to {@code true} or {@code
+ * false}. An entry is rejected if {@code Properties} would parse it differently from what the
+ * author probably intended.
  */
 public final class OptionsFile {
 
@@ -28,7 +29,9 @@ public final class OptionsFile {
 
   private static final Pattern OTHER_FORMAT = Pattern.compile("-|---|[\\[\\]{}\"<].*");
 
-  /** A key of this form is no secret. */
+  /**
+   * A key that matches this pattern is assumed not to be a secret, so it may appear in messages.
+   */
   private static final Pattern PLAIN_KEY = Pattern.compile("[-A-Za-z._]{1,40}");
 
   private static final Pattern ENTRY = Pattern.compile("([a-z-]++)\\s*+[=:]");
@@ -46,7 +49,10 @@ public final class OptionsFile {
         .forEach(option -> options.put(option.name(), option));
   }
 
-  /** Adds the options of the file to the given ones, which have precedence. Blocks. */
+  /**
+   * Adds the options in the file to {@code arguments}. Options that are already set take
+   * precedence. Blocks.
+   */
   public static void read(Path file, Options options, Arguments arguments) throws UsageException {
     List<String> text = TextFile.lines(arguments.source("config"), file, "a properties file");
     new OptionsFile(file, options, arguments).read(PropertyLine.parse(text));
@@ -54,7 +60,8 @@ public final class OptionsFile {
 
   private void read(List<PropertyLine> entries) throws UsageException {
     refuseUnknown(entries.stream().filter(entry -> !options.containsKey(entry.key())).toList());
-    // The key groups comes first, because it decides whether the key group is overridden.
+    // Read the key "groups" first, because it determines whether ELECTION_GROUP overrides the key
+    // "group".
     entries.stream().filter(entry -> entry.key().equals("groups")).forEach(this::take);
     ClusterOptions.dropUnusedVariable(arguments);
     entries.stream().filter(entry -> !entry.key().equals("groups")).forEach(this::take);
@@ -101,7 +108,8 @@ public final class OptionsFile {
               .formatted(source, before, option.repeatable() ? ", with commas" : ""));
       return;
     }
-    // A wrong continuation changes the next entry too, so it counts even if this one is overridden.
+    // An incorrect line continuation also affects the next entry, so it is an error even if this
+    // entry is overridden.
     Optional<String> fault = continuationFault(entry, option);
     if (arguments.has(key)) {
       fault.ifPresent(arguments::addFault);
@@ -140,7 +148,8 @@ public final class OptionsFile {
             "%s ends with a backslash, so the next line (%s) becomes part of its value; remove the backslash"
                 .formatted(source, other.group(1)));
       }
-      // Other lists are refused by their parsers, but two names joined are a valid name.
+      // A missing comma must be detected here, because two joined names form a valid name. The
+      // parsers of other lists reject joined items themselves.
       if (option.placeholder().equals("NAME") && option.repeatable() && !last.isEmpty()) {
         return Optional.of(
             "%s joins %s and %s of the next line; expected commas between names, also before a \\"
@@ -150,7 +159,7 @@ public final class OptionsFile {
     return Optional.empty();
   }
 
-  /** The rule that the written form of a value breaks. */
+  /** Returns the syntax rule that the entry's value violates, if any. */
   private static Optional<String> valueRule(PropertyLine entry, Option option) {
     String plain = entry.withoutEscapes();
     if (option.isPath() && plain.isEmpty()) {

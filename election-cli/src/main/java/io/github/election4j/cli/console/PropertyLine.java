@@ -12,13 +12,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An entry in the format of {@link java.util.Properties}, as it is written. {@code Properties}
- * itself drops line numbers, line breaks and unknown escapes, which show that an entry is a
- * mistake.
+ * An entry in the format of {@link java.util.Properties}, exactly as written. {@code Properties}
+ * itself discards line numbers, line breaks and unknown escapes, which are needed to detect and
+ * report mistakes.
  *
  * @param number the line on which the entry begins
- * @param parts the value on each line, with its escapes and without the backslash that continues it
- * @param blankAfterBackslash the first line with a blank after that backslash, or 0
+ * @param parts the part of the value on each line, with its escapes but without the continuation
+ *     backslash
+ * @param blankAfterBackslash the first line with white space after a continuation backslash, or 0
  */
 record PropertyLine(int number, String key, List<String> parts, int blankAfterBackslash) {
 
@@ -26,7 +27,10 @@ record PropertyLine(int number, String key, List<String> parts, int blankAfterBa
 
   private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(?:u(\\p{XDigit}{4})|(.))");
 
-  /** A backslash before any other character is probably that of a Windows path. */
+  /**
+   * The characters that may be escaped. A backslash before any other character is probably the
+   * separator of a Windows path.
+   */
   private static final String ESCAPED = "\\ =:#!;,/";
 
   static List<PropertyLine> parse(List<String> lines) {
@@ -68,7 +72,10 @@ record PropertyLine(int number, String key, List<String> parts, int blankAfterBa
     return new PropertyLine(number, name, value, blankAfterBackslash);
   }
 
-  /** Each pair of backslashes is an escaped one. */
+  /**
+   * Returns whether the text ends with an unescaped backslash, that is, with an odd number of
+   * backslashes.
+   */
   private static boolean endsWithBackslash(String text) {
     int start = text.length();
     while (start > 0 && text.charAt(start - 1) == '\\') {
@@ -77,7 +84,7 @@ record PropertyLine(int number, String key, List<String> parts, int blankAfterBa
     return (text.length() - start) % 2 == 1;
   }
 
-  /** The value as it is written, in one line. */
+  /** Returns the value as written, with its continuation lines joined. */
   String written() {
     return String.join("", parts);
   }
@@ -86,7 +93,9 @@ record PropertyLine(int number, String key, List<String> parts, int blankAfterBa
     return WrittenText.strip(unescape(written()));
   }
 
-  /** The value with a line break between its parts, and an x for each escape. */
+  /**
+   * Returns the value with a line break between its parts, and with each escape replaced by "x".
+   */
   String withoutEscapes() {
     return ESCAPE.matcher(String.join("\n", parts)).replaceAll("x");
   }

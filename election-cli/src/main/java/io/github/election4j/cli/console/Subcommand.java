@@ -22,7 +22,10 @@ public abstract class Subcommand {
   private final String name;
   private final Supplier<Options> options;
 
-  /** The options are made on demand: most runs need those of one subcommand. */
+  /**
+   * Creates a subcommand. Its options are built on demand, because most invocations need the
+   * options of only one subcommand.
+   */
   protected Subcommand(String name, String summary, String synopsis, Supplier<Options> options) {
     this.name = name;
     this.summary = summary;
@@ -34,7 +37,10 @@ public abstract class Subcommand {
     return name;
   }
 
-  /** The rest of the help, from a text beside the class. An indented line continues the last. */
+  /**
+   * Returns the help text that follows the options, from the {@code .txt} resource named after the
+   * class. An indented line in the resource continues the previous line.
+   */
   final String notes() {
     return resource(getClass(), getClass().getSimpleName() + ".txt")
         .replaceAll("\\n +", " ")

@@ -13,19 +13,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Text in columns. The last cell of a row is wrapped to the width of a terminal. */
+/**
+ * Formats text in aligned columns. The last cell of a row is wrapped to the width of a terminal.
+ */
 public final class Table {
 
   private static final String GAP = "  ";
   private static final int WIDTH = 80;
 
-  /** A text that starts further to the right has too little room to be wrapped there. */
+  /** Text with a larger indent is not wrapped, because too little width would remain. */
   private static final int RIGHTMOST_INDENT = 56;
 
-  /** Replaces a space at which a line must not be wrapped. */
+  /** Temporarily replaces a space at which a line must not be wrapped. */
   private static final char TOGETHER = '\u00a0';
 
-  /** A term followed by a gap and its description, as in a glossary. */
+  /** Matches a term and the two or more spaces before its description, as in a glossary. */
   private static final Pattern TERM = Pattern.compile(" *\\S+(?: \\S+)* {2,}(?=\\S)");
 
   /** Parts of a synopsis that stay on one line: an option with its value, and text in brackets. */
@@ -63,7 +65,10 @@ public final class Table {
     return text.toString();
   }
 
-  /** Wraps a line. The rest is indented like the text, or like the description after a term. */
+  /**
+   * Wraps a line. Continuation lines keep the indent of the first line, or align with the
+   * description if the line starts with a glossary term.
+   */
   public static String fit(String line) {
     Matcher term = TERM.matcher(line);
     int blanks = line.length() - line.stripLeading().length();

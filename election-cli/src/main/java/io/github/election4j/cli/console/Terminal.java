@@ -17,13 +17,14 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Writes results to standard output, which waits for their reader, and messages to standard error,
- * which never waits. A member waits for no reader, and uses {@link #resultQueue}. Thread-safe;
- * lines without a reader are lost.
+ * Writes results to standard output and messages to standard error. Printing a result blocks while
+ * the pipe is full, but printing a message never blocks. A running member must never block on
+ * output, so it uses {@link #resultQueue}. Lines are lost if the reader has closed the stream.
+ * Thread-safe.
  */
 public final class Terminal {
 
-  /** How long the end of the process waits for a slow reader of messages. */
+  /** How long an exiting process waits for a slow reader of standard error. */
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
   private static final int MAX_LINE_BYTES = 65_536;
@@ -50,7 +51,7 @@ public final class Terminal {
   }
 
   public void print(String line) {
-    // The text may come from an unknown client.
+    // Sanitize the text, because it may come from an unknown client.
     write(PlainText.lines(line) + "\n");
   }
 
@@ -60,7 +61,6 @@ public final class Terminal {
       output.write(text.getBytes(StandardCharsets.UTF_8));
       output.flush();
     } catch (IOException readerIsGone) {
-      // The reader has gone.
       read = false;
     } finally {
       lock.unlock();
@@ -68,8 +68,8 @@ public final class Terminal {
   }
 
   /** Whether results go to a terminal on which a page can be redrawn in place. */
-  // From Java 22 on the default console may exist without a terminal, so this selects the one of
-  // java.base.
+  // Since Java 22, the default console may exist even without a terminal, so this method selects
+  // the console of java.base.
   @SuppressWarnings("SystemConsoleNull")
   public boolean canRedraw() {
     String kind = System.getenv().getOrDefault("TERM", "");
@@ -93,7 +93,10 @@ public final class Terminal {
     messages.print(line);
   }
 
-  /** For callers that must keep their lines apart from the output of a program. */
+  /**
+   * Returns the queue of standard error, for callers that must keep their lines out of a program's
+   * standard output.
+   */
   public LineQueue messageQueue() {
     return messages;
   }
@@ -102,14 +105,17 @@ public final class Terminal {
     return new LineQueue("print-results", output);
   }
 
-  /** Replaces {@link System#err}, where the JDK also writes from threads that must not wait. */
+  /**
+   * Returns a non-blocking replacement for {@link System#err}, to which the JDK also writes from
+   * threads that must not block.
+   */
   public PrintStream messageStream() {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     OutputStream lines =
         new OutputStream() {
           @Override
           public void write(int oneByte) {
-            // On Windows println writes a carriage return, which the queue would show as '?'.
+            // Drop the carriage return of println on Windows, which the queue would print as '?'.
             if (oneByte != '\n' && oneByte != '\r') {
               line.write(oneByte);
             }

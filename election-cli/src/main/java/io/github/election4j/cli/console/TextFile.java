@@ -14,10 +14,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads the lines of a file that people write, and quotes its content in messages. */
+/** Reads the lines of a manually edited file, and quotes its content for error messages. */
 final class TextFile {
 
-  /** A file with more faults is probably of another kind, and may hold secrets. */
+  /**
+   * The most errors that are listed for a file. A file with more errors is probably the wrong kind
+   * of file, and may contain secrets.
+   */
   static final int MAX_FAULTS = 5;
 
   private static final int MAX_BYTES = 1_048_576;
@@ -25,7 +28,7 @@ final class TextFile {
 
   private TextFile() {}
 
-  /** Only CR and LF end a line. Blocks. */
+  /** Reads the lines of a file. Only CR and LF are treated as line terminators. Blocks. */
   static List<String> lines(Source option, Path file, String expected) throws UsageException {
     String fault;
     try (InputStream in = Files.newInputStream(file)) {

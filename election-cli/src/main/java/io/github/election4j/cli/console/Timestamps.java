@@ -11,15 +11,16 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 
 /**
- * Times as RFC 3339 text in UTC with microseconds: always 27 characters, so that they sort as text.
- * Without the formatters of the JDK, because loading them takes longer than an election.
+ * Formats and parses RFC 3339 timestamps in UTC with microseconds. A timestamp always has 27
+ * characters, so timestamps sort correctly as strings. The JDK's formatters are avoided, because
+ * loading them takes longer than an election.
  */
 public final class Timestamps {
 
   private Timestamps() {}
 
   public static String text(Instant moment) {
-    // One nanosecond more than whole microseconds makes the JDK write all digits.
+    // Adding one nanosecond forces toString to print all fractional digits.
     Instant odd = moment.truncatedTo(ChronoUnit.MICROS).plusNanos(1);
     return LocalDateTime.ofInstant(odd, ZoneOffset.UTC).toString().substring(0, 26) + "Z";
   }
@@ -32,7 +33,7 @@ public final class Timestamps {
         return moment;
       }
     } catch (DateTimeException noMoment) {
-      // The exception below names the expected form.
+      // The exception below describes the expected format.
     }
     throw new IllegalArgumentException(
         "'%s' is not a timestamp; expected one such as 2026-01-31T09:05:00.000125Z"

@@ -24,7 +24,10 @@ public final class TransportArguments {
 
   private static final String SOCKET = "socket";
 
-  /** A loader that keeps failing must not keep the command from reporting an error. */
+  /**
+   * Limits the search, so that the command reports an error even if the service loader keeps
+   * throwing.
+   */
   private static final int MAX_PROVIDERS = 100;
 
   private TransportArguments() {}
@@ -38,7 +41,7 @@ public final class TransportArguments {
     return options.add("transport NAME | a transport on the module path; default: socket");
   }
 
-  /** The chosen transport, without its properties. */
+  /** Returns the selected transport, before any properties are applied to it. */
   public static TransportProvider provider(Arguments arguments) throws UsageException {
     String name = arguments.get("transport", String::strip, SOCKET);
     if (name.equals(SOCKET)) {
@@ -66,7 +69,10 @@ public final class TransportArguments {
                 arguments.source("transport"), TextFile.quote(name), String.join(", ", found)));
   }
 
-  /** The transport for an operator's requests; empty for the socket transport. */
+  /**
+   * Returns the custom transport for an operator's requests, or empty if the socket transport is
+   * selected.
+   */
   public static Optional<ByteTransport> forOperator(Arguments arguments, String group)
       throws UsageException {
     TransportProvider provider = provider(arguments);
@@ -82,12 +88,13 @@ public final class TransportArguments {
             .formatted(arguments.source("transport"), provider.name()));
   }
 
-  /** Empty without any option of TLS. */
+  /** Returns the TLS configuration, or empty if no TLS option is set. */
   public static Optional<SocketTls> tls(Arguments arguments) throws UsageException {
     try {
       return arguments.read(SocketTransport::tls);
     } catch (UsageException faults) {
-      // An invalid path counts as not given, so later faults only follow from the first.
+      // Report only the first error. An invalid path is treated as not set, which causes further,
+      // misleading errors.
       throw new UsageException(faults.reasons().getFirst());
     }
   }

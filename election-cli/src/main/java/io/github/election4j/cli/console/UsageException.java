@@ -9,7 +9,10 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Objects;
 
-/** The command line is wrong. Ends the process with exit status 2 and one line for each fault. */
+/**
+ * Thrown if the command line is invalid. The process prints one line for each error, and exits with
+ * status 2.
+ */
 public final class UsageException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -6,7 +6,7 @@ package io.github.election4j.cli.console;
 
 import java.util.Locale;
 
-/** Writes values in the form that options have. */
+/** Formats enum constants like option values: in lower case, with hyphens. */
 public final class Values {
 
   private Values() {}
