@@ -46,9 +46,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Queries the members of a group, and sends admin commands, which they accept according to {@code
- * --allow-admin}. Clients derived from one another share their connections, so only the first is
- * closed.
+ * Queries the members of a group and sends them admin commands, which they accept according to
+ * {@code --allow-admin}. Clients that are derived from one another share their connections, so only
+ * the original client needs to be closed.
  */
 record Client(
     List<Member> members,
@@ -61,17 +61,25 @@ record Client(
 
   static final String NO_LEADER = "no-leader";
 
-  /** The outcome of an admin command without an answer. It may have been executed. */
+  /**
+   * The outcome of an admin command that received no reply. The command may still have been
+   * executed.
+   */
   static final String NO_ANSWER = "no-answer";
 
   private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * A request of the search gets one part in so many of a long timeout, so that raising it helps.
+   * During the search for the leader, each request may take the client's timeout divided by this
+   * number, if that exceeds {@link #SEARCH_TIMEOUT}. Raising {@code --timeout} therefore also helps
+   * the search.
    */
   private static final int SEARCH_SHARE = 8;
 
-  /** Each group may have two requests in flight, and a connection carries 12. */
+  /**
+   * The number of groups that are processed concurrently. Each group may have two requests in
+   * flight, and a connection allows 12.
+   */
   private static final int PARALLEL_GROUPS = 6;
 
   static Options addTo(Options options) {
@@ -85,7 +93,8 @@ record Client(
   }
 
   /**
-   * The default timeout is longer with TLS or a custom transport, whose first call may take long.
+   * Creates a client from the options. With TLS or a custom transport, whose first call may be
+   * slow, the default timeout is {@code tlsSeconds} instead of {@code defaultSeconds}.
    */
   static Client of(Arguments arguments, int defaultSeconds, int tlsSeconds) throws UsageException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
@@ -100,9 +109,9 @@ record Client(
   static Client of(List<Member> members, Arguments arguments, int defaultSeconds, int tlsSeconds)
       throws UsageException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
-    // A leader's program inherits the group of its leader, but may query members of other clusters.
-    // So if ELECTION_GROUP is set, and the command line names members but no group, members of the
-    // group "default" are accepted too.
+    // A leader's program inherits ELECTION_GROUP from its leader, but may query members of other
+    // clusters. So if that variable is set, and the command line specifies members but no group,
+    // members of the group "default" are accepted too.
     boolean guessed =
         arguments.source("group").name().equals("ELECTION_GROUP")
             && arguments
@@ -127,24 +136,30 @@ record Client(
     return new Client(others, replicas, group, groupIsCertain, connections, time);
   }
 
-  /** The members to query now. Blocks to look replicas up again. */
+  /**
+   * Returns the members to query now. For replicas, this method blocks while it looks up the
+   * replica list again.
+   */
   List<Member> listed() {
     return replicas.map(Replicas::lookUp).orElse(members);
   }
 
-  /** Why a member has not answered, in the words of the option that names it. */
+  /**
+   * Explains why a member did not reply. The advice refers to {@code --replicas} or {@code
+   * --member}, whichever was used.
+   */
   NoAnswer explain(IOException failure) {
     return NoAnswer.of(failure, replicas.isPresent());
   }
 
-  /** Work for the client of one group. */
+  /** A task that runs once for each group, with the client for that group. */
   interface GroupWork<T> {
     T run(Client client) throws InterruptedException;
   }
 
   /**
-   * Does the work for each group, for {@link #PARALLEL_GROUPS} at a time. The results have the
-   * order of the groups.
+   * Runs {@code work} for each group, for at most {@link #PARALLEL_GROUPS} groups at a time. The
+   * results are in the same order as {@code groups}.
    */
   <T> Map<String, T> inEach(List<String> groups, GroupWork<T> work) throws InterruptedException {
     ThreadFactory threads = Thread.ofPlatform().daemon().name("group-", 0).factory();
@@ -196,7 +211,8 @@ record Client(
   }
 
   /**
-   * The same client for the search for the leader, in which unreachable members must not take long.
+   * Returns a copy of this client with the shorter timeout for finding the leader, so that
+   * unreachable members do not delay the search for long.
    */
   Client withSearchTimeout() {
     Duration limit = Collections.max(List.of(SEARCH_TIMEOUT, timeout.dividedBy(SEARCH_SHARE)));
@@ -268,7 +284,7 @@ record Client(
 
   record NoAnswer(String reason, Optional<String> remedy, boolean refusal) {
 
-    /** Bounds the search, because a chain of causes may be a cycle. */
+    /** Limits the traversal of an exception's causes, because they may form a cycle. */
     private static final int MAX_CAUSES = 8;
 
     private static final String NAME_THE_GROUP =

@@ -31,9 +31,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Combines the answers of all members: the leader, and the number of voters that agree.
+ * Combines the replies of all members to determine the leader, and how many voters confirm that
+ * leader.
  *
- * @param podNames by the ids of their replicas
+ * @param podNames the names of the pods, keyed by replica id
  */
 record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
 
@@ -47,13 +48,14 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
     return new ClusterReport(answers, names);
   }
 
-  /** The requests for one member. */
+  /** Sends one or more requests to a member, and returns the result. */
   interface Query {
     MemberAnswer send(Member member, Client client) throws InterruptedException;
 
     /**
-     * For many groups: waits only once for an unreachable member. A refusal may concern one group
-     * alone, and is not remembered.
+     * Returns a query that remembers unreachable members, so that a command for many groups waits
+     * only once for each such member. A refused request is not remembered, because the refusal may
+     * apply to a single group.
      */
     default Query skippingUnreachable() {
       Map<Member, MemberAnswer> unreachable = new ConcurrentHashMap<>();
@@ -70,7 +72,10 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
     }
   }
 
-  /** Queries all members in parallel, on request also for their view of the others. Blocks. */
+  /**
+   * Queries all members in parallel. If {@code peers} is true, also requests each member's report
+   * on the other members. Blocks.
+   */
   static ClusterReport query(Client client, boolean peers) throws InterruptedException {
     return query(client, peers ? MemberAnswer::queryWithPeers : MemberAnswer::query);
   }
@@ -84,21 +89,29 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
     }
   }
 
-  /** Also queries the members that the answers mention, and each for its view of the others. */
+  /**
+   * Queries the client's members and all further members that their replies list. Also requests
+   * each member's report on the other members.
+   */
   static ClusterReport survey(Client client) throws InterruptedException {
     return survey(client, (member, to) -> MemberAnswer.queryWithPeers(member, to).timedAgain(to));
   }
 
-  /** Also queries the members that the answers mention. */
+  /**
+   * Applies {@code query} to the client's members and to all further members that their replies
+   * list.
+   */
   static ClusterReport survey(Client client, Query query) throws InterruptedException {
     Map<String, MemberAnswer> answers = new LinkedHashMap<>();
     List<Member> next = client.members();
-    // New members may mention further ones. The bound ends this for a cluster that keeps growing.
+    // Newly found members may list further members. MAX_ROUNDS ends the loop even if the cluster
+    // keeps growing.
     for (int round = 0; round < MAX_ROUNDS && !next.isEmpty(); round++) {
       Map<String, Member> found = new LinkedHashMap<>();
       for (MemberAnswer answer : query(client.with(next, client.timeout()), query).answers()) {
         answers.put(answer.member().id(), answer);
-        // Only some members may reveal the addresses to this machine.
+        // Prefer an entry with an address, because some members may hide addresses from this
+        // machine.
         answer
             .knownMembers()
             .forEach(
@@ -124,7 +137,10 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
     }
   }
 
-  /** The leader confirmed by a majority of voters; of several, the one with the latest term. */
+  /**
+   * Returns the leader that a majority of the voters confirms. If there are several, returns the
+   * leader with the highest term.
+   */
   Optional<Claim> leader() {
     return claims().stream()
         .filter(one -> one.claim().configuration().isQuorum(one.agreeing()))
@@ -142,7 +158,10 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
     return claims;
   }
 
-  /** Leaves out voters whose votes the leader does not count. */
+  /**
+   * Returns the ids of the members that confirm the claim, except voters whose votes the leader
+   * does not count.
+   */
   private Set<String> agreeing(MemberAnswer claimant, StatusReply claim) {
     return replies().stream()
         .filter(reply -> !claimant.deniesVoteOf(reply.sender().id()))
@@ -156,15 +175,19 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
     return status.role() == MemberRole.LEADER;
   }
 
-  /** Whether every member has refused the group or the certificate, which waiting cannot change. */
+  /**
+   * Returns whether every member has rejected the group or the certificate, in which case retrying
+   * cannot help.
+   */
   boolean isRefusedByAll() {
     return answers.stream()
         .allMatch(answer -> answer.failure().filter(Client.NoAnswer::refusal).isPresent());
   }
 
   /**
-   * The member to send admin commands to: it claims to lead, or others name it; the latest term
-   * wins.
+   * Returns the member to which admin commands are sent: a member that reports itself as the
+   * leader, or else the leader that other members report. Among several such members, the highest
+   * term decides.
    */
   Optional<Member> namedLeader() {
     List<Member> queried = answers.stream().map(MemberAnswer::member).toList();
@@ -177,7 +200,10 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
                     known(queried, reply.configuration()), reply.leader().orElseThrow()));
   }
 
-  /** Adds the members of a configuration. The others keep their addresses, which are reachable. */
+  /**
+   * Returns {@code members} plus any further members of the configuration. The entries of {@code
+   * members} keep their addresses, which are reachable from this machine.
+   */
   static List<Member> known(List<Member> members, Configuration configuration) {
     List<Member> known = new ArrayList<>(members);
     for (ConfigurationMember member : configuration.members()) {
@@ -215,7 +241,7 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
     return needing;
   }
 
-  /** The cautions that the members report. They hold with or without a leader. */
+  /** Returns the cautions that the members report, which apply whether or not there is a leader. */
   List<String> memberCautions() {
     return answers.stream().flatMap(answer -> answer.cautions().stream()).toList();
   }
@@ -254,13 +280,14 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
       "LEASE",
       "TRIP"
     };
-    // The id of a replica repeats its address.
+    // Omit the ID column for replicas, because the id of a replica repeats its address.
     int first = isOfReplicas() && podNames.isEmpty() ? 1 : 0;
     Stream.concat(Stream.<Object[]>of(heading), answers.stream().map(this::cells))
         .forEach(cells -> table.row(Arrays.copyOfRange(cells, first, cells.length)));
     List<String> remarks = new ArrayList<>();
     remedies().forEach((remedy, ids) -> remarks.add(ids + ": " + remedy));
-    // With a leader, its diagnosis is enough. Without one, each member explains the reason.
+    // If there is a leader, print only its problems and any member's diagnosis. Otherwise print the
+    // problems of every member, which explain why there is no leader.
     Optional<String> leader = leader().map(claim -> claim.claim().sender().id());
     for (MemberAnswer answer : answers) {
       if (leader.map(answer.member().id()::equals).orElse(true)

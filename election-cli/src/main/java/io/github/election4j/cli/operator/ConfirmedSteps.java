@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Prints the confirmed steps of a change, from the leader's status. A leader writes a configuration
- * only after a quorum has confirmed the previous one. The first one seen is from before the change.
+ * Prints the confirmed steps of a membership change, based on the leader's status replies. A leader
+ * writes a new configuration only after a quorum has confirmed the previous configuration. The
+ * first configuration that this class receives predates the change, and is not printed.
  */
 final class ConfirmedSteps implements Consumer<StatusReply> {
 
@@ -55,7 +56,7 @@ final class ConfirmedSteps implements Consumer<StatusReply> {
     }
   }
 
-  /** Without members, if they are unknown. */
+  /** Prints a confirmed configuration. {@code members} is empty if its members are unknown. */
   private void print(ConfigurationId id, List<ConfigurationMember> members) {
     if (json) {
       Json line = Client.json("members").put("confirmed", id);

@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** The connections of one command: one for each member, shared by all groups. Thread-safe. */
+/**
+ * The connections of one command. Each member has one connection, which all groups share.
+ * Thread-safe.
+ */
 final class Connections {
 
   private final Optional<ByteTransport> custom;
@@ -50,7 +53,11 @@ final class Connections {
                 .orElseGet(() -> OperatorConnection.to(key)));
   }
 
-  /** Replicas come and go, so a long watch would collect connections. Not during a request. */
+  /**
+   * Closes the connections to all members except the given members. Replicas come and go, so a long
+   * {@code status --watch} would otherwise accumulate connections. Must not be called during a
+   * request.
+   */
   void keepOnly(List<Member> members) {
     Set<String> ids = members.stream().map(Member::id).collect(Collectors.toSet());
     for (Member member : List.copyOf(open.keySet())) {

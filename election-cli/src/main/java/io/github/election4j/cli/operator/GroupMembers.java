@@ -14,7 +14,8 @@ import java.util.Optional;
 /**
  * The members of one group.
  *
- * @param source the status of the leader, or else the one with the newest configuration
+ * @param source the leader's status reply or, if no leader replied, the reply with the newest
+ *     configuration
  */
 record GroupMembers(ClusterReport report, Optional<StatusReply> source) {
 

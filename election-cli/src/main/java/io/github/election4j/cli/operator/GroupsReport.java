@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The status of many groups: what each member does in how many, and which groups need attention.
+ * The status of many groups: the number of groups in which each member leads, follows, has no
+ * leader or does not reply, and the groups that have problems.
  */
 final class GroupsReport {
 
@@ -25,7 +26,10 @@ final class GroupsReport {
 
   private record Leader(String id, long term) {}
 
-  /** What is kept of one group. The answers of 10,000 groups would fill the heap. */
+  /**
+   * The summary of one group. The full replies are not kept, because with 10,000 groups they would
+   * fill the heap.
+   */
   private record Group(
       Optional<Leader> leader,
       Map<Member, Column> columns,
@@ -52,7 +56,9 @@ final class GroupsReport {
   private final boolean all;
   private final boolean replicas;
 
-  /** By id: the given members, then those that the answers mention. */
+  /**
+   * The members by id: first the members given by the operator, then the members found in replies.
+   */
   private final Map<String, Member> members = new LinkedHashMap<>();
 
   private GroupsReport(Map<String, Group> groups, boolean all, boolean replicas) {
@@ -64,7 +70,10 @@ final class GroupsReport {
         .forEach(member -> members.putIfAbsent(member.id(), member));
   }
 
-  /** With {@code all}, applies the {@link VoterCheck} to each group. Blocks. */
+  /**
+   * Queries all groups. If {@code all} is true, also applies the {@link VoterCheck} to each group.
+   * Blocks.
+   */
   static GroupsReport query(Client client, List<String> groups, boolean all)
       throws InterruptedException {
     Query each = all ? MemberAnswer::queryWithPeers : MemberAnswer::query;
@@ -141,7 +150,7 @@ final class GroupsReport {
             .formatted(without.size(), groups.size(), firstOf(withoutAddress));
   }
 
-  /** Each sentence once, with the groups in which it holds. */
+  /** Returns each distinct sentence once, prefixed with the groups to which it applies. */
   private List<String> merged(Function<Group, List<String>> sentences) {
     Map<String, List<String>> groupsBySentence = new LinkedHashMap<>();
     groups.forEach(
@@ -156,7 +165,7 @@ final class GroupsReport {
     return lines;
   }
 
-  /** For example "in 2 of 50 groups (shard-1, shard-7)". */
+  /** Returns a string such as "in 2 of 50 groups (shard-1, shard-7)". */
   static String where(List<String> names, int total) {
     return "in %d of %d groups (%s)".formatted(names.size(), total, firstOf(names));
   }

@@ -18,8 +18,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One {@code resign} or {@code transfer}: finds the leader, sends the admin command, and waits for
- * the next leader, all within the client's timeout.
+ * One execution of {@code resign} or {@code transfer}. It finds the leader, sends the admin
+ * command, and waits for the next leader, all within the client's timeout.
  */
 final class HandOverAttempt {
 
@@ -29,14 +29,17 @@ final class HandOverAttempt {
   private final Optional<String> successor;
   private final long deadlineNanos;
 
-  /** Without a successor, the leader resigns. */
+  /** Creates a transfer to {@code successor}, or a resignation if {@code successor} is empty. */
   HandOverAttempt(Client client, Optional<String> successor) {
     this.client = client;
     this.successor = successor;
     deadlineNanos = System.nanoTime() + client.timeout().toNanos();
   }
 
-  /** Repeats the command only after the reply that the receiver does not lead, so it runs once. */
+  /**
+   * Performs the hand-over. The command is sent again only if the receiver replied that it is not
+   * the leader, so the command is executed at most once.
+   */
   Answer run() throws InterruptedException {
     ControlRequest request =
         successor.<ControlRequest>map(TransferRequest::new).orElseGet(ResignRequest::new);
@@ -44,10 +47,12 @@ final class HandOverAttempt {
       ClusterReport report = client.queryAll();
       Optional<Member> named = report.namedLeader();
       if (named.filter(leader -> leader.address().isEmpty()).isPresent()) {
-        // Fails at once, with the advice to give the address.
+        // This call fails immediately, with a message that advises the operator to give the
+        // address.
         return client.execute(named.get(), request);
       }
-      // Followers name a dead leader until their election timeout.
+      // Query the leader itself, because followers report a dead leader until their election
+      // timeout.
       Optional<StatusReply> leader = client.queryLeader(named);
       Answer answer;
       if (leader.isPresent()) {
@@ -68,7 +73,10 @@ final class HandOverAttempt {
     }
   }
 
-  /** The leader waits only for its own close timeout, which may be shorter than an election. */
+  /**
+   * Polls for the next leader. The former leader waits for its successor only for its own close
+   * timeout, which may be shorter than an election.
+   */
   private Answer awaitNext(StatusReply former, Answer unfinished) throws InterruptedException {
     Client all =
         client.with(
@@ -99,14 +107,20 @@ final class HandOverAttempt {
     return answer.outcome().equals(Values.word(outcome));
   }
 
-  /** A command that leaves just before the deadline still gets the time for a reply. */
+  /**
+   * Returns the time until the deadline, but at least the search timeout, so that a command sent
+   * just before the deadline can still receive its reply.
+   */
   private Duration timeLeft() {
     return Duration.ofNanos(
         Math.max(
             deadlineNanos - System.nanoTime(), client.withSearchTimeout().timeout().toNanos()));
   }
 
-  /** Returns false, without waiting, if the timeout is over. */
+  /**
+   * Waits for one polling interval and returns true. Returns false immediately if less time than
+   * that remains.
+   */
   private boolean pause() throws InterruptedException {
     if (deadlineNanos - System.nanoTime() < POLL_INTERVAL.toNanos()) {
       return false;

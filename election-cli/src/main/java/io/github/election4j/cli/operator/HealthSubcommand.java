@@ -82,8 +82,8 @@ public final class HealthSubcommand extends Subcommand {
   private record Verdict(boolean healthy, String text) {}
 
   /**
-   * What a probe requires of a live member: a known leader, a vote, or both. With {@code
-   * orStalled}, a stalled replica needs no leader.
+   * What a probe requires beyond liveness: that the member has a leader, that its vote counts, or
+   * both. If {@code orStalled} is true, a stalled replica passes without a leader.
    */
   private record Requirement(boolean leader, boolean vote, boolean orStalled) {
 
@@ -104,7 +104,10 @@ public final class HealthSubcommand extends Subcommand {
     }
   }
 
-  /** One failed group is enough for "not live", because only a restart brings it back. */
+  /**
+   * Checks the member in all groups. A failure in a single group fails the probe, because only a
+   * restart of the process recovers a failed group.
+   */
   private static Verdict checkAll(
       Member member, Client client, List<String> groups, Requirement required)
       throws InterruptedException {
@@ -151,7 +154,7 @@ public final class HealthSubcommand extends Subcommand {
     Optional<String> diagnosis =
         required.leader() ? diagnose(answer, client, start) : Optional.empty();
     boolean refused = !ready && answer.failure().map(Client.NoAnswer::refusal).orElse(false);
-    // A member that refuses to answer is live, too.
+    // A member that refuses the request is still live.
     boolean healthy =
         refused
             || (diagnosis.isEmpty()
@@ -170,7 +173,10 @@ public final class HealthSubcommand extends Subcommand {
     return StatusFlags.decode(status).stalled();
   }
 
-  /** Members explain problems only to callers whose admin commands they accept. */
+  /**
+   * Requests the member's diagnosis within the remaining time. A member returns a diagnosis only to
+   * callers whose admin commands it accepts.
+   */
   private static Optional<String> diagnose(MemberAnswer answer, Client client, long startNanos)
       throws InterruptedException {
     Duration left = client.timeout().minusNanos(System.nanoTime() - startNanos);
@@ -180,7 +186,8 @@ public final class HealthSubcommand extends Subcommand {
   }
 
   /**
-   * Only from the leader's configuration does a voter with a new disk learn that it has no vote.
+   * Returns whether a follower has not yet received the leader's configuration. Until it has, a
+   * voter with a new disk cannot detect that it has lost its vote.
    */
   private static boolean awaitsConfiguration(StatusReply status) {
     return status.role() == MemberRole.FOLLOWER
@@ -188,7 +195,10 @@ public final class HealthSubcommand extends Subcommand {
         && status.configuration().id().equals(ConfigurationId.FIRST);
   }
 
-  /** Every member starts with the first configuration, also one that has lost its disk. */
+  /**
+   * Returns the reason why the member's vote may not count, if any. The initial configuration is no
+   * proof of a vote, because every member starts with it, even a member that has lost its disk.
+   */
   private static Optional<String> whyNoVoter(StatusReply status) {
     if (status.role() == MemberRole.OBSERVER
         || !status.configuration().isVoter(status.sender().id())) {
@@ -224,7 +234,10 @@ public final class HealthSubcommand extends Subcommand {
     return "'%s' is %s in term %d, and knows %s".formatted(id, role, status.term(), leader);
   }
 
-  /** {@code ELECTION_MEMBERS} may name several members, but a probe checks one. */
+  /**
+   * Selects the single member that the probe checks. {@code ELECTION_MEMBERS} may list several
+   * members.
+   */
   private static Member member(Arguments arguments) throws UsageException, InterruptedException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
     if (replicas.isPresent()) {

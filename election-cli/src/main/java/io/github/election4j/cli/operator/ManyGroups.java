@@ -28,15 +28,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
 /**
- * Lists or changes the members of many groups. {@link Client#inEach} limits the groups in flight,
- * because a change in 1,000 groups at once delays heartbeats so much that leases expire.
+ * Lists or changes the members of many groups. {@link Client#inEach} limits how many groups are
+ * processed concurrently, because changing 1,000 groups at once delays heartbeats so much that
+ * leases expire.
  */
 final class ManyGroups {
 
   /** The outcome for a group that was skipped after {@link #MAX_TIMEOUTS}. */
   private static final String NOT_TRIED = "not-tried";
 
-  /** So many timeouts in a row have a common cause, such as a new member that is not running. */
+  /**
+   * After this many consecutive timeouts, the remaining groups are skipped. The timeouts then
+   * probably have a common cause, such as a new member that is not running.
+   */
   private static final int MAX_TIMEOUTS = 6;
 
   private static final int GROUPS_PER_PROGRESS_LINE = 100;
@@ -60,7 +64,10 @@ final class ManyGroups {
     found = client.inEach(groups, GroupMembers::query);
   }
 
-  /** A machine that is gone would cost a timeout in each group. */
+  /**
+   * Returns a client without the unreachable members, each of which would otherwise cause a timeout
+   * in every group.
+   */
   private static Client withoutUnreachable(Client client) throws InterruptedException {
     ClusterReport report = client.queryAll();
     List<Member> present =
@@ -98,7 +105,10 @@ final class ManyGroups {
     return failed.isEmpty() ? Subcommand.EXIT_DONE : Subcommand.EXIT_NOT_DONE;
   }
 
-  /** The numbers of groups that a member belongs to, has the highest priority in, and leads. */
+  /**
+   * Counts the groups that a member belongs to, the groups in which it has the highest priority,
+   * and the groups that it leads.
+   */
   private static final class Share {
     private int groups;
     private int preferred;
@@ -147,7 +157,8 @@ final class ManyGroups {
             .anyMatch(member -> member.id().equals(command.id()) && member.voter());
     Ranking ranking = new Ranking(groups, current, command);
     Map<String, Answer> refusals = new ConcurrentHashMap<>();
-    // Groups without a leader come last, so that their timeouts do not stop the others.
+    // Process groups without a leader last, so that their timeouts do not cause other groups to be
+    // skipped.
     List<String> ledFirst = new ArrayList<>();
     found.entrySet().stream()
         .sorted(Comparator.comparing(entry -> !entry.getValue().isLed()))
@@ -217,7 +228,10 @@ final class ManyGroups {
         .formatted(String.join(", ", refusing));
   }
 
-  /** One message for each outcome and leader, with the detail of the first such group. */
+  /**
+   * Prints one message for each combination of outcome and leader, with the detail of the first
+   * group that has this combination.
+   */
   private void printFailures(Map<String, Answer> failed) {
     Map<List<Object>, List<Map.Entry<String, Answer>>> alike = new LinkedHashMap<>();
     for (Map.Entry<String, Answer> entry : failed.entrySet()) {

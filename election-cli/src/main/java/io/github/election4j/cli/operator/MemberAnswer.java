@@ -30,7 +30,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** What one member says of itself and perhaps of the others, or why it says nothing. */
+/**
+ * The result of querying one member: its status and optionally its report on the other members, or
+ * the reason why the query failed.
+ */
 record MemberAnswer(
     Member member,
     Optional<StatusReply> status,
@@ -80,8 +83,8 @@ record MemberAnswer(
   }
 
   /**
-   * Takes the shortest of further round trips, because the first includes the connect, the TLS
-   * handshake and the command's class loading. Blocks.
+   * Measures further round trips and keeps the shortest time, because the first round trip includes
+   * connecting, the TLS handshake and the command's class loading. Blocks.
    */
   MemberAnswer timedAgain(Client client) throws InterruptedException {
     Duration shortest = roundTrip;
@@ -105,7 +108,10 @@ record MemberAnswer(
         member, Optional.empty(), Duration.ZERO, Optional.empty(), Optional.of(why), false);
   }
 
-  /** Adds the member's view of the others, if it accepts this client's admin commands. Blocks. */
+  /**
+   * Adds the member's report on the other members, if the member accepts this client's admin
+   * commands. Blocks.
+   */
   MemberAnswer withPeers(Client client) throws InterruptedException {
     try {
       return status.isPresent()
@@ -141,8 +147,9 @@ record MemberAnswer(
   }
 
   /**
-   * Whether this member is the other one, or has heard from it without trouble. Always false if it
-   * does not report to this client.
+   * Returns whether this member has had contact with the member {@code id} and reports no problem
+   * with it, or is itself the member {@code id}. Always false if this client has not received the
+   * member's report.
    */
   boolean hasHeardFrom(String id) {
     return (peers.isPresent() && member.id().equals(id))
@@ -151,7 +158,10 @@ record MemberAnswer(
             .anyMatch(peer -> peer.contact().sinceNanos().isPresent());
   }
 
-  /** What goes wrong between this member and another, if it reports to this client. */
+  /**
+   * Returns the problem that this member reports about the member {@code id}. Empty if there is no
+   * problem, or if this client has not received the report.
+   */
   Optional<String> troubleWith(String id) {
     return reports().stream()
         .filter(peer -> peer.id().equals(id))
@@ -160,7 +170,8 @@ record MemberAnswer(
   }
 
   /**
-   * A voter that runs with another state directory than its own reports the role of an observer.
+   * Returns whether a voter runs with a state directory other than its original directory. Such a
+   * voter reports its role as observer.
    */
   boolean hasLostVote() {
     return status
@@ -187,7 +198,7 @@ record MemberAnswer(
 
   List<String> remarks() {
     List<String> remarks = new ArrayList<>();
-    // An application that stops starts the hand-over by becoming ineligible, which is no fault.
+    // A stopping application starts the hand-over by becoming ineligible, which needs no remark.
     if (isIneligible() && !(isHandingOver() && ineligible().equals(List.of("application")))) {
       List<String> reasons = ineligible().stream().map(MemberAnswer::explain).toList();
       remarks.add(member.id() + ": not eligible to lead: " + String.join("; ", reasons));
@@ -211,7 +222,10 @@ record MemberAnswer(
     return remarks;
   }
 
-  /** Whether it is a leader whose hand-over waits for jobs or tasks. Its diagnosis names them. */
+  /**
+   * Returns whether the member is a leader whose hand-over is waiting for jobs or tasks. The
+   * member's diagnosis lists those jobs and tasks.
+   */
   boolean isHandingOver() {
     return status.filter(reply -> StatusFlags.decode(reply).handingOver()).isPresent();
   }
@@ -220,17 +234,26 @@ record MemberAnswer(
     return !ineligible().isEmpty();
   }
 
-  /** Only a report has the eligibility. An active leader is eligible without one. */
+  /**
+   * Returns whether the member's eligibility is unknown because its report is missing. An active
+   * leader needs no report, because it is always eligible.
+   */
   boolean hidesEligibility() {
     return peers.isEmpty() && status.filter(reply -> !reply.active()).isPresent();
   }
 
-  /** Also true for a member of preview 1 or 2, whose report has no eligibility. */
+  /**
+   * Returns whether the member is known to be eligible. Also true for a member of preview 1 or 2,
+   * whose report does not include the eligibility.
+   */
   boolean isEligible() {
     return status.isPresent() && !hidesEligibility() && !isIneligible();
   }
 
-  /** The reasons for which it is not eligible. Empty also if it reports nothing to this client. */
+  /**
+   * Returns the reasons why the member is not eligible. The list is also empty if this client has
+   * not received the member's report.
+   */
   private List<String> ineligible() {
     return report().ineligibility();
   }
@@ -247,7 +270,10 @@ record MemberAnswer(
     };
   }
 
-  /** A sentence for each caution of the member. Empty also if it reports nothing to this client. */
+  /**
+   * Returns a sentence for each caution that the member reports. The list is also empty if this
+   * client has not received the member's report.
+   */
   List<String> cautions() {
     return report().cautions().stream()
         .map(name -> "'%s' %s".formatted(nameOf(member.id()), explainCaution(name)))
@@ -280,7 +306,10 @@ record MemberAnswer(
     };
   }
 
-  /** The same reasons are counted for requests and for replies. */
+  /**
+   * Describes a counter of refused messages. The counters for requests and for replies use the same
+   * reasons.
+   */
   private String explainRefusal(String counter) {
     return switch (counter.replaceFirst(REFUSED + "(replies-)?", "")) {
       case "other-speaker" -> "sent under another member's id";
@@ -302,7 +331,10 @@ record MemberAnswer(
     return MemberReport.decode(peers.map(PeersReply::counters).orElse(Map.of()));
   }
 
-  /** Its times in force. Empty if it does not report them to this client. */
+  /**
+   * Describes the member's current lease duration and election timeout. Empty if this client has
+   * not received those values.
+   */
   Optional<String> times() {
     return report()
         .times()
@@ -315,7 +347,7 @@ record MemberAnswer(
                         times.maxElectionTimeout().toMillis()));
   }
 
-  /** Its role in words, without values that change all the time. */
+  /** Describes the member's role, without values that change constantly. */
   String describeRole() {
     if (status.isEmpty()) {
       return "unreachable: " + failure.map(Client.NoAnswer::reason).orElse("");
@@ -333,7 +365,10 @@ record MemberAnswer(
     return ineligible().isEmpty() ? "" : " (not eligible)";
   }
 
-  /** How people know a member: a replica by its address, which differs from its id with IPv6. */
+  /**
+   * Returns the name under which a member is displayed: the id of a persistent member, or the
+   * address of a replica. With IPv6, a replica's address differs from its id.
+   */
   String nameOf(String id) {
     return !replica
         ? id
@@ -349,7 +384,7 @@ record MemberAnswer(
       return new Object[] {member.id(), member.address(), describeRole()};
     }
     StatusReply reply = status.get();
-    // The lease of a sole voter has no end. The message then holds the largest value.
+    // The lease of a sole voter never expires, which the reply encodes as the maximum value.
     long lease = reply.leaseRemainingNanos();
     String left = lease < WireLimits.MAX_PROMISE_NANOS ? millis(lease) : "unlimited";
     return new Object[] {
@@ -378,7 +413,8 @@ record MemberAnswer(
                 .put("roundTripMicros", roundTrip.toNanos() / 1_000));
     if (peers.isPresent()) {
       Json counters = new Json();
-      // The released JSON has times and eligibility among the counters, as the wire does.
+      // For compatibility, the JSON keeps timing and eligibility among the counters, as the wire
+      // format does.
       peers.get().counters().forEach(counters::put);
       if (isIneligible()) {
         json.put("notEligible", ineligible());

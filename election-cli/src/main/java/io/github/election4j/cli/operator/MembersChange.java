@@ -30,30 +30,36 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Sends a change of the members to one leader after the other, until it is complete. It requests
- * the {@link Removal} of a healthy voter only when the leader can do it at once, and withdraws the
- * request if it fails nevertheless.
+ * Sends a membership change to the current leader, and to each later leader, until the change is
+ * complete. The {@link Removal} of a healthy voter is requested only when the leader can perform it
+ * immediately. If the removal still fails, the request is withdrawn.
  */
 final class MembersChange {
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
-  /** The interval for reading the configuration while the leader works. */
+  /** How often the leader's configuration is read while the leader executes the change. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-  /** With less time left, no new attempt starts. */
+  /** A new attempt starts only if more than this time remains. */
   private static final Duration MIN_ATTEMPT_TIME = Duration.ofMillis(100);
 
-  /** With less time left, a leader that is still working gets no further request. */
+  /** An unfinished change is requested again only if more than this time remains. */
   private static final Duration MIN_REQUEST_TIMEOUT = Duration.ofSeconds(1);
 
-  /** The longest request, after which the leader is searched anew. */
+  /**
+   * The longest timeout of a single request. After that time, the client looks for the leader
+   * again.
+   */
   private static final Duration MAX_REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
-  /** Of the last request, one part in so many is kept for the answer. */
+  /** The last request reserves the remaining time divided by this number for the reply. */
   private static final int RESERVE = 10;
 
-  /** A withdrawal is repeated if the configuration or the leader changes at that moment. */
+  /**
+   * How often a withdrawal is attempted. An attempt fails if the configuration or the leader
+   * changes at the same moment.
+   */
   private static final int WITHDRAWAL_ATTEMPTS = 3;
 
   static final String NOT_ALLOWED = Values.word(Outcome.NOT_ALLOWED);
@@ -70,13 +76,13 @@ final class MembersChange {
           Values.word(Outcome.OUTDATED));
 
   /**
-   * What one of many groups shares with the others.
+   * The context of a change that is applied to many groups.
    *
-   * @param rank gives the wanted members their priorities
-   * @param votes whether the member to replace is a voter in some group. Where it is an observer,
-   *     an interrupted command has then left it so
-   * @param refusals the answer of each leader that takes no admin commands from this machine. It
-   *     gets no further request, because it logs each refusal
+   * @param rank assigns priorities to the requested members
+   * @param votes whether the member to replace is a voter in at least one group. If so, and the
+   *     member is an observer in another group, an interrupted command has left it in that state
+   * @param refusals the reply of each leader that refuses admin commands from this machine, by
+   *     leader id. Such a leader is sent no further requests, because it logs each refusal
    */
   record Batch(UnaryOperator<List<Member>> rank, boolean votes, Map<String, Answer> refusals) {}
 
@@ -93,13 +99,19 @@ final class MembersChange {
   /** Whether a member that is to be added again must first be removed. */
   private boolean removing;
 
-  /** The healthy voters that the latest request has kept, because it adds or moves others first. */
+  /**
+   * The healthy voters whose removal the latest request postponed, because other voters must be
+   * added or moved first.
+   */
   private List<ConfigurationMember> postponed = List.of();
 
-  /** The voters whose removal a leader may have accepted and not finished. */
+  /** The voters whose removal a leader may have accepted but not completed. */
   private List<ConfigurationMember> requested = List.of();
 
-  /** Without a batch, {@code steps} receives the status of the leader at short intervals. */
+  /**
+   * Creates a change. If {@code batch} is empty, {@code steps} receives the leader's status at
+   * short intervals.
+   */
   MembersChange(
       Client client, MembersEdit command, Optional<Batch> batch, Consumer<StatusReply> steps) {
     this.client = client;
@@ -110,14 +122,18 @@ final class MembersChange {
     timeout = client.timeout();
   }
 
-  /** Blocks. After an interrupt, the leader still continues with the change. */
+  /**
+   * Performs the change, and blocks until it succeeds or fails. If this thread is interrupted, the
+   * leader still continues the change.
+   */
   Answer run() throws InterruptedException {
     Answer answer = attemptUntilDecided();
     if (!postponed.isEmpty() && answer.isDone()) {
       answer = attemptUntilDecided();
     }
     if (!postponed.isEmpty() && (answer.isDone() || RETRYABLE.contains(answer.outcome()))) {
-      // The preparation is done twice only if another operator has undone it.
+      // After a successful preparation, a removal is postponed again only if another operator has
+      // undone that preparation.
       answer =
           new Answer(
               answer.isDone() ? NOT_FINISHED : answer.outcome(),
@@ -133,7 +149,8 @@ final class MembersChange {
   }
 
   /**
-   * A leader continues a change until it gets another one, so it is given one without a removal.
+   * Withdraws an unfinished removal. A leader continues a change until it receives another change,
+   * so this method sends a change that removes no voter.
    */
   private Answer withdraw(Answer failure) throws InterruptedException {
     Client withdrawing = client.with(client.members(), MAX_REQUEST_TIMEOUT);
@@ -149,7 +166,7 @@ final class MembersChange {
       if (leavers.isEmpty() && !removing) {
         return failure;
       }
-      // A member that was removed only to be added again must not stay out.
+      // If a member was removed only in order to be added again, add it now.
       List<Member> members =
           leavers.isEmpty() ? command.from(current) : MembersEdit.membersOf(current);
       Answer answer =
@@ -176,13 +193,15 @@ final class MembersChange {
   }
 
   /**
-   * Each call has the whole timeout, so a slow removal still leaves time to add the member again.
+   * Repeats the attempt until the outcome is final or the timeout expires. Each call gets the full
+   * timeout, so a slow removal still leaves time to add the member again.
    */
   private Answer attemptUntilDecided() throws InterruptedException {
     deadlineNanos = System.nanoTime() + timeout.toNanos();
     client = client.with(client.members(), timeout);
     Answer answer = attempt();
-    // The last answer of the leader explains more than a timeout of one more request.
+    // Stop early if little time remains, because the leader's last reply is more informative than
+    // the timeout of another request.
     while (RETRYABLE.contains(answer.outcome())
         && !allUnreachable
         && remaining()
@@ -226,7 +245,10 @@ final class MembersChange {
         withAddresses(status.get().configuration(), report));
   }
 
-  /** Members hide addresses from other machines, but one on this machine may have revealed them. */
+  /**
+   * Fills in the leader's address if it is missing. Members hide addresses from other machines, but
+   * a member on this machine may have included the address in its reply.
+   */
   private static Member withAddress(Member leader, ClusterReport report) {
     return report.replies().stream()
         .flatMap(reply -> reply.configuration().member(leader.id()).stream())
@@ -265,7 +287,7 @@ final class MembersChange {
       Duration limit = MAX_REQUEST_TIMEOUT.multipliedBy(2);
       List<Member> known = ClusterReport.known(client.members(), current);
       client = client.with(known, left.compareTo(limit) < 0 ? left : limit);
-      // With set, a repeated request must treat the same members as new.
+      // For the verb set, a retry reuses the first list, so that the same members count as new.
       wanted = begun && command.verb() == Verb.SET ? wanted : wantedAfter(current);
       removal = new Removal(current, wanted);
       MemberAnswer view =
@@ -300,15 +322,16 @@ final class MembersChange {
       requested = removal.leavers();
     }
     if (answer.isDone() && batch.isEmpty()) {
-      // The last steps may be faster than the interval.
+      // Read the status once more, because polling may have missed the last steps.
       client.queryLeader(client.queryAll().namedLeader()).ifPresent(steps);
     }
     return answer;
   }
 
   /**
-   * Whether the member to add again votes already, as after an interrupted command. One that has
-   * lost its disk reports another configuration, or the role of an observer.
+   * Returns whether the member to be added again is already a working voter, for example after an
+   * interrupted command. A member that has lost its disk reports a different configuration, or
+   * reports its role as observer.
    */
   private boolean hasItsVote(Member leader, Configuration current) throws InterruptedException {
     Member given = command.members().getFirst();
@@ -351,8 +374,9 @@ final class MembersChange {
   }
 
   /**
-   * A refusal does not matter if the group has the wanted members. So a command that is run on each
-   * machine in turn succeeds on the last one.
+   * Sends the request, unless this leader has already refused a request. A refusal counts as
+   * success if the group already has the requested members. A command that is run on each machine
+   * in turn therefore succeeds on the last machine.
    */
   private Answer executeUnlessRefused(
       Member leader,

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the operator wants changed in the members of a group.
+ * A change to the members of a group, as requested by the operator.
  *
  * @param id the member to add, remove, move or replace; empty for the other verbs
  * @param members the members that were given with an address
  * @param priority the value of {@code --priority}
- * @param voter false with {@code --observer}
+ * @param voter false if {@code --observer} is set
  */
 record MembersEdit(
     Verb verb, String id, List<Member> members, Optional<Integer> priority, boolean voter) {
@@ -33,16 +33,20 @@ record MembersEdit(
     SPREAD
   }
 
-  /** Whether a member is replaced under its own id, which takes a removal and an addition. */
+  /**
+   * Returns whether a member is replaced by a member with the same id, which requires a removal
+   * followed by an addition.
+   */
   boolean readmits() {
     return verb == Verb.REPLACE && members.getFirst().id().equals(id);
   }
 
   /**
-   * Throws an {@link IllegalArgumentException} if the command does not fit the members.
+   * Throws an {@link IllegalArgumentException} if the command cannot be applied to the current
+   * configuration.
    *
-   * @param ofMany a removed member is no fault then, because an interrupted command leaves groups
-   *     in which it is finished
+   * @param ofMany whether the command applies to many groups. Removing a non-member is then not an
+   *     error, because an interrupted command may already have removed the member from some groups
    */
   void requireApplicable(Configuration current, boolean ofMany) {
     boolean needsMember =
@@ -74,7 +78,7 @@ record MembersEdit(
 
   private void requireFreeAddress(Member given, Configuration current) {
     for (ConfigurationMember other : current.members()) {
-      // An empty address was hidden from this machine.
+      // An empty address means that the address is hidden from this machine.
       if (other.address().isEmpty() || (verb != Verb.ADD && other.id().equals(id))) {
         continue;
       }
@@ -92,7 +96,11 @@ record MembersEdit(
     }
   }
 
-  /** A replacement takes the priority of the old member, or keeps its own if that one has left. */
+  /**
+   * Returns this edit with the priority for a replacement, unless {@code --priority} is set. The
+   * new member inherits the old member's priority, or keeps its own priority if the old member has
+   * already left.
+   */
   MembersEdit inheritingFrom(Configuration current) {
     if (verb != Verb.REPLACE || priority.isPresent()) {
       return this;
@@ -105,7 +113,10 @@ record MembersEdit(
     return new MembersEdit(verb, id, members, inherited, voter);
   }
 
-  /** The members after the change. With move and set, known ones keep their vote and priority. */
+  /**
+   * Returns the members after the change. With {@code move} and {@code set}, existing members keep
+   * their vote and priority.
+   */
   List<Member> from(Configuration current) {
     Map<String, Member> known = new LinkedHashMap<>();
     membersOf(current).forEach(member -> known.put(member.id(), member));

@@ -129,7 +129,10 @@ public final class MembersSubcommand extends Subcommand {
     return new MembersEdit(verb, id, members, priority, !arguments.has("observer"));
   }
 
-  /** Read first, because the other rules depend on it. */
+  /**
+   * Parses the verb. This is done first, because the validation of the other arguments depends on
+   * the verb.
+   */
   private static Verb verb(List<String> words) throws UsageException {
     if (words.isEmpty()) {
       throw new UsageException("the action is missing; " + EXPECTED);

@@ -16,19 +16,25 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Gives the members of many groups their priorities by {@link Member#rankedEvenly}, except those
- * whose priority the operator has chosen. Thread-safe.
+ * Assigns priorities to the members of many groups with {@link Member#rankedEvenly}. Priorities
+ * that the operator has chosen explicitly are kept. Thread-safe.
  */
 final class Ranking {
 
   private final List<String> groups;
   private final Map<String, Integer> explicit = new HashMap<>();
 
-  /** The assignment for each set of candidates, because computing it takes all groups. */
+  /**
+   * Caches the assignment for each set of candidates, because computing an assignment involves all
+   * groups.
+   */
   private final Map<List<Member>, Map<String, List<Member>>> assignments =
       new ConcurrentHashMap<>();
 
-  /** {@code current} has the members of each of the groups that have answered. */
+  /**
+   * Creates a ranking. {@code current} holds the current members of each group for which a reply
+   * was received.
+   */
   Ranking(List<String> groups, Map<String, List<Member>> current, MembersEdit command) {
     this.groups = groups;
     Map<String, Map<String, Integer>> priorities = new HashMap<>();
@@ -56,8 +62,9 @@ final class Ranking {
   }
 
   /**
-   * A configuration does not record where a priority came from. It counts as explicit if it is the
-   * same in all groups, and is neither the default nor the result of a ranking.
+   * Returns the member's priority if the operator appears to have chosen it. A configuration does
+   * not record the origin of a priority, so a priority counts as explicit if it is the same in all
+   * groups, and is neither the default nor the result of a ranking.
    */
   private Optional<Integer> explicitPriority(
       String id, Map<String, Integer> byGroup, Map<String, List<Member>> current) {
@@ -84,7 +91,7 @@ final class Ranking {
         .priority();
   }
 
-  /** The same members with their priorities for this group. */
+  /** Returns the given members with their priorities for {@code group}. */
   List<Member> apply(String group, List<Member> members) {
     List<Member> candidates =
         members.stream()

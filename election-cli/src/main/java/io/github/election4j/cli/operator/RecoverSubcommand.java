@@ -68,7 +68,7 @@ public final class RecoverSubcommand extends Subcommand {
     }
     List<Member> members =
         ClusterOptions.readAll("--members", arguments.values("members"), arguments);
-    // The library raises any shorter lease to the default ceiling.
+    // The library raises a shorter lease, including this zero, to the default lease ceiling.
     Duration lease = arguments.get("lease", PropertyValues::duration, Duration.ZERO);
     if (arguments.has("group") && arguments.has("all-groups")) {
       throw new UsageException("--group and --all-groups cannot be used together");

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The voters that lose their vote in a change of the members, and what their removal would wait
- * for. A leader keeps a request after the command has ended, so a removal that waits would take a
- * healthy voter away when nobody expects it.
+ * Determines which voters lose their vote in a membership change, and what would delay their
+ * removal. A leader keeps working on a request after the command has exited, so a delayed removal
+ * would remove a healthy voter at an unexpected time.
  */
 record Removal(Configuration current, List<Member> wanted) {
 
-  /** The voters that leave or become observers. */
+  /** Returns the voters that leave the group or become observers. */
   List<ConfigurationMember> leavers() {
     return current.members().stream()
         .filter(ConfigurationMember::voter)
@@ -32,7 +32,8 @@ record Removal(Configuration current, List<Member> wanted) {
   }
 
   /**
-   * A leaver whose address goes to another member has ended, even if the leader has not noticed.
+   * Returns the leaving voters with which the leader has working contact. A voter whose address is
+   * assigned to another member counts as stopped, even if the leader has not detected that yet.
    */
   List<ConfigurationMember> healthyLeavers(MemberAnswer leader) {
     return leavers().stream()
@@ -44,7 +45,11 @@ record Removal(Configuration current, List<Member> wanted) {
         .toList();
   }
 
-  /** The members to request first: new and moved voters beside the healthy leavers. */
+  /**
+   * Returns the members to request before the removal: the requested members, with the healthy
+   * leaving voters still included as voters. Empty if no healthy voter leaves, or no voter is added
+   * or moved.
+   */
   Optional<List<Member>> preparation(MemberAnswer leader) {
     List<ConfigurationMember> kept = healthyLeavers(leader);
     if (kept.isEmpty() || wantedVoters().stream().allMatch(this::votesAlready)) {
@@ -65,13 +70,16 @@ record Removal(Configuration current, List<Member> wanted) {
         .isPresent();
   }
 
-  /** Why the remaining voters are no majority; empty if they are one. */
+  /**
+   * Returns an error message if a healthy voter would be removed while the leader has no contact
+   * with a majority of the remaining voters.
+   */
   Optional<String> obstacle(MemberAnswer leader) {
     List<ConfigurationMember> kept = healthyLeavers(leader);
     List<String> voters = wantedVoters().stream().map(Member::id).toList();
     List<String> unreachable = voters.stream().filter(id -> !leader.hasHeardFrom(id)).toList();
     int reachable = voters.size() - unreachable.size();
-    // Without any voter the request is invalid, which the leader explains.
+    // A request without any voter is invalid, and the leader reports that error itself.
     if (kept.isEmpty() || voters.isEmpty() || reachable > voters.size() / 2) {
       return Optional.empty();
     }
@@ -80,7 +88,7 @@ record Removal(Configuration current, List<Member> wanted) {
             .formatted(keep(kept), reachable, voters.size(), String.join("', '", unreachable)));
   }
 
-  /** For example "'c' keeps its vote". */
+  /** Returns a string such as "'c' keeps its vote". */
   static String keep(List<ConfigurationMember> voters) {
     return names(voters) + (voters.size() == 1 ? " keeps its vote" : " keep their votes");
   }

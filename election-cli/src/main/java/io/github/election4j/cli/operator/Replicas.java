@@ -34,10 +34,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the replicas that an operator's command names. The methods block for lookups. */
+/** Finds the replicas that an operator specifies in a command. The methods block during lookups. */
 final class Replicas {
 
-  /** A liveness probe must not fail, and restart all replicas, because the name service hangs. */
+  /**
+   * Limits a probe's DNS lookup. Otherwise a hanging DNS server would fail the liveness probes, and
+   * cause all replicas to be restarted.
+   */
   private static final Duration PROBE_LOOKUP_TIMEOUT = Duration.ofMillis(500);
 
   private static final int CONNECT_TIMEOUT_MILLIS = 500;
@@ -49,9 +52,9 @@ final class Replicas {
   }
 
   /**
-   * Warns of a list that cannot be right, and refuses it for {@code status --all}, whose success
-   * would vouch for replicas that the list hides. A single loopback address is never refused,
-   * because a test may have chosen it.
+   * Warns if the replica list is clearly wrong. For {@code status --all} such a list is rejected,
+   * because success would wrongly imply that the replicas missing from the list are healthy too. A
+   * single loopback address is never rejected, because a test may use it deliberately.
    */
   static void check(ReplicaList list, Arguments arguments) throws UsageException {
     try {
@@ -73,8 +76,9 @@ final class Replicas {
   }
 
   /**
-   * A name without addresses stands for itself, and is reported like any unreachable member.
-   * Without a list of pods, the replica of this pod is asked, which names the others.
+   * Returns the replicas in the list. If a DNS name has no addresses, the name itself is returned
+   * as a member, which is then reported as unreachable. If the pods cannot be listed, the replica
+   * in this pod is returned, and its reply lists the other replicas.
    */
   static List<Member> lookUp(ReplicaList list) {
     List<Member> listed;
@@ -98,7 +102,10 @@ final class Replicas {
     }
   }
 
-  /** The names of the pods by the ids of their replicas; none for another kind of list. */
+  /**
+   * Returns the pod names by replica id, or an empty map if the replica list does not consist of
+   * pods.
+   */
   static Map<String, String> podNames(Optional<ReplicaList> list, Consumer<String> warnings) {
     try {
       return list.filter(ReplicaList::isPods).map(ReplicaList::pods).orElse(List.of()).stream()
@@ -113,7 +120,11 @@ final class Replicas {
     }
   }
 
-  /** Replicas that were given IPv6 addresses listen on those of a name that has both families. */
+  /**
+   * Returns the replicas in the address family on which they listen. If a DNS name has both IPv4
+   * and IPv6 addresses, replicas that were configured with IPv6 addresses listen on the IPv6
+   * addresses.
+   */
   private static List<Member> inFamilyInUse(ReplicaList list) {
     List<Member> usual = list.members();
     List<Member> ipv6 = list.preferringIpv6().members();
@@ -142,7 +153,8 @@ final class Replicas {
   }
 
   /**
-   * The replica that an option names by its address, its id or its pod. It need not be listed yet.
+   * Returns the replica that an option specifies by address, id or pod name. The replica need not
+   * be in {@code listed} yet.
    */
   static Member named(ReplicaList list, List<Member> listed, Arguments arguments, String option)
       throws UsageException {
@@ -181,7 +193,10 @@ final class Replicas {
     return new SocketTransport().addressFault(text).isEmpty();
   }
 
-  /** The replica that a probe checks: the one that the options name, or that of this machine. */
+  /**
+   * Returns the replica that a probe checks: the replica specified by the options, or else the
+   * replica on this machine.
+   */
   static Member own(ReplicaList list, Arguments arguments)
       throws UsageException, InterruptedException {
     if (arguments.has("replica-address")) {
@@ -205,7 +220,10 @@ final class Replicas {
         "the replica to ask is unknown: %s; specify it with --replica-address".formatted(found));
   }
 
-  /** Probes of all pods would load the API server, so they rely on the host name. */
+  /**
+   * Returns the listed replicas for a probe. Pods are not listed, because the probes of all pods
+   * would put load on the API server. A probe in a pod uses the host name instead.
+   */
   private static List<Member> listedForProbe(ReplicaList list) {
     if (list.isPods()) {
       return List.of();
@@ -219,8 +237,9 @@ final class Replicas {
   }
 
   /**
-   * A replica may be at another address of this machine than the {@code likely} one: it has not
-   * moved to its listed address yet, or it has moved and the name no longer resolves.
+   * Finds the address at which the replica on this machine replies. This may be a local address
+   * other than {@code likely}, if the replica has not yet moved to its listed address, or if it has
+   * moved and the DNS name no longer resolves.
    */
   private static Member locate(Member likely, ReplicaList list, Arguments arguments)
       throws UsageException, InterruptedException {
@@ -252,7 +271,10 @@ final class Replicas {
     }
   }
 
-  /** The first member of the client that answers as itself; the very first if none does. */
+  /**
+   * Returns the first of the client's members that replies with the expected id. If no member does,
+   * returns the first member in the list.
+   */
   static Member firstAnswering(Client client) throws InterruptedException {
     for (Member candidate : client.members()) {
       if (MemberAnswer.query(candidate, client).status().isPresent()) {
@@ -262,7 +284,10 @@ final class Replicas {
     return client.members().getFirst();
   }
 
-  /** Members hide addresses from other machines, but the id of a replica is usually its address. */
+  /**
+   * Fills in missing addresses from the replica ids. Members hide addresses from other machines,
+   * but the id of a replica is usually its address.
+   */
   static StatusReply withAddresses(StatusReply status) {
     return new StatusReply(
         status.sender(),

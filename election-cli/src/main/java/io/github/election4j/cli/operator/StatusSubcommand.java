@@ -29,7 +29,7 @@ import java.util.function.Function;
 
 public final class StatusSubcommand extends Subcommand {
 
-  /** The lower bound protects the members from too many requests. */
+  /** Parses {@code --every}. The lower bound protects the members from too many requests. */
   private static final Function<String, Duration> INTERVAL =
       PropertyValues.duration(
           Duration.ofMillis(100), Duration.ofHours(1), "100ms to 60m, such as 1s");
@@ -107,10 +107,13 @@ public final class StatusSubcommand extends Subcommand {
     return missing.isEmpty() ? EXIT_DONE : EXIT_NOT_DONE;
   }
 
-  /** Polls the members, and shows a page on a terminal, else a line for each change. */
+  /**
+   * Polls the members. On a terminal it redraws a status page, and otherwise it prints a line for
+   * each change.
+   */
   private record StatusWatch(Client client, Duration every) {
 
-    /** The number of lines that fit the smallest usual terminal. */
+    /** The number of lines that fit on the smallest common terminal. */
     private static final int HEIGHT = 23;
 
     void run(Terminal terminal, boolean json) throws InterruptedException {
@@ -147,7 +150,10 @@ public final class StatusSubcommand extends Subcommand {
       }
     }
 
-    /** Others that the answers name are polled, too, even after the named member has died. */
+    /**
+     * Returns the members to poll next. These include the members found in replies, so that polling
+     * continues even after the member given by the operator has died.
+     */
     private List<Member> withFound(List<Member> targets, ClusterReport report) {
       List<Member> mentioned =
           report.answers().stream().flatMap(answer -> answer.knownMembers().stream()).toList();
@@ -159,7 +165,10 @@ public final class StatusSubcommand extends Subcommand {
           : List.copyOf(all.values());
     }
 
-    /** A sentence about each member, by id, and about the whole cluster. */
+    /**
+     * Returns a sentence about each member, keyed by id, and a sentence about the whole cluster,
+     * keyed by the empty string.
+     */
     private static Map<String, String> states(ClusterReport report) {
       Map<String, String> seen = new LinkedHashMap<>();
       for (MemberAnswer answer : report.answers()) {

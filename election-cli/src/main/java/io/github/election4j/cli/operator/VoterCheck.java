@@ -18,23 +18,24 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The condition of {@code status --all} in one group: there is a leader, every voter of its
- * configuration follows it with a vote that counts, and a majority and an eligible member remain
- * without any one voter. A cluster that is too small for one of the last two is exempt from it,
- * because it could never be restarted.
+ * The check that {@code status --all} applies to one group. The check passes if there is a leader,
+ * every voter in the leader's configuration follows that leader and has a vote that counts, and
+ * stopping any single voter leaves both a majority and an eligible member. A cluster that is too
+ * small to keep a majority or an eligible member is exempt from that requirement, because the check
+ * would otherwise never allow a restart.
  */
 final class VoterCheck {
 
-  /** The fewest voters that keep a majority without one of them. */
+  /** The smallest number of voters that still has a majority after one voter stops. */
   private static final int REDUNDANT_VOTERS = 3;
 
   private VoterCheck() {}
 
   /**
-   * A sentence for each thing that is missing; empty if the condition holds. The sentences omit
-   * terms, so that those of many groups can be merged.
+   * Returns a sentence for each unmet requirement, or an empty list if the check passes. The
+   * sentences contain no term numbers, so that equal sentences from many groups can be merged.
    *
-   * @param given the members that the operator has named
+   * @param given the members that the operator has specified
    */
   static List<String> missing(ClusterReport report, List<Member> given) {
     List<String> missing = new ArrayList<>();
@@ -94,8 +95,10 @@ final class VoterCheck {
   }
 
   /**
-   * A member hides its eligibility from other machines by default. If another is known to be
-   * ineligible, the hidden one does not count: an update that breaks one member breaks them all.
+   * Returns a sentence for each ineligible member if the leader has no eligible successor. By
+   * default, a member hides its eligibility from other machines. If any member is known to be
+   * ineligible, members with hidden eligibility do not count as successors, because an update that
+   * breaks one member is likely to break all members.
    */
   private static List<String> missingSuccessor(Configuration current, ClusterReport report) {
     List<MemberAnswer> candidates = candidates(current, report);
@@ -118,7 +121,10 @@ final class VoterCheck {
     return candidates.stream().filter(MemberAnswer::isEligible).count() > 1;
   }
 
-  /** The members that may lead if they are eligible. Among replicas, an observer gets a vote. */
+  /**
+   * Returns the members that may lead if they are eligible. Among replicas this includes observers,
+   * because the leader can make an observer a voter.
+   */
   private static List<MemberAnswer> candidates(Configuration current, ClusterReport report) {
     return current.members().stream()
         .filter(member -> member.mayLead() || report.isOfReplicas())
@@ -126,7 +132,10 @@ final class VoterCheck {
         .toList();
   }
 
-  /** A sentence for each way in which a stop can cost the leader although nothing is missing. */
+  /**
+   * Returns a sentence for each way in which stopping a member can leave the group without a
+   * leader, even though the check passes.
+   */
   static List<String> cautions(ClusterReport report) {
     Optional<Configuration> current = report.leader().map(one -> one.claim().configuration());
     if (current.isEmpty()) {
@@ -135,7 +144,8 @@ final class VoterCheck {
     List<String> cautions = new ArrayList<>();
     List<MemberAnswer> candidates = candidates(current.get(), report);
     if (current.get().voterCount() < REDUNDANT_VOTERS) {
-      // A replica that shuts down gracefully passes its vote on.
+      // A replica that shuts down gracefully passes its vote to another replica, so only a crash
+      // matters for replicas.
       if (!report.isOfReplicas()) {
         cautions.add(
             "with fewer than %d voters, there is no leader while a voter is stopped"
@@ -145,7 +155,7 @@ final class VoterCheck {
               answer ->
                   answer.peers().isPresent()
                       && answer.status().filter(StatusReply::active).isPresent())) {
-        // The leader says so itself to a caller that may have its report.
+        // The leader's report includes this caution, so add it only if that report is missing.
         cautions.add(
             "with fewer than %d voters, another crash can leave the cluster without a leader"
                 .formatted(REDUNDANT_VOTERS));
@@ -174,14 +184,17 @@ final class VoterCheck {
     return memberCautions.isEmpty() ? group : group.put("cautions", memberCautions);
   }
 
-  /** Each line ends with a line break, so that the {@link #verdict} can follow. */
+  /**
+   * Formats the cautions. Each line ends with a line break, so that the {@link #verdict} can be
+   * appended.
+   */
   static String cautionLines(List<String> cautions) {
     return cautions.stream()
         .map(line -> Table.fit("Caution: " + line, 2) + "\n")
         .collect(Collectors.joining());
   }
 
-  /** The last lines of the output. */
+  /** Returns the last lines of the output, which state whether a member can be stopped safely. */
   static String verdict(List<String> missing, List<String> cautions) {
     return missing.isEmpty()
         ? cautionLines(cautions) + "Every voter is reachable, and its vote counts"
