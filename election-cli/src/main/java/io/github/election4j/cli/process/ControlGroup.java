@@ -16,9 +16,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A Linux control group (version 2) with all processes that a program starts. The kernel reports
- * whether it is empty, and kills all at once, even those of other users. To create it needs a
- * permission, such as {@code Delegate=yes} of systemd.
+ * A Linux control group (version 2) that contains all processes started by a program. The kernel
+ * reports whether the group is empty, and can kill all its processes at once, even processes of
+ * other users. Creating a control group requires a permission, such as systemd's {@code
+ * Delegate=yes}.
  */
 public record ControlGroup(Path folder) {
 
@@ -50,13 +51,16 @@ public record ControlGroup(Path folder) {
     }
   }
 
-  /** The directory of this process's group; the hierarchy may be mounted in several places. */
+  /**
+   * Returns the directory of this process's control group. The hierarchy may be mounted in several
+   * places.
+   */
   static Optional<Path> place(List<String> groups, List<String> mounts) {
     return groups.stream()
         .filter(line -> line.startsWith(VERSION_2))
         .map(line -> line.substring(VERSION_2.length()))
-        // The group belongs to a namespace that this process has left, so its path leads above the
-        // root.
+        // Skip a path that leads above the root. Such a group is outside the cgroup namespace of
+        // this process.
         .filter(name -> !name.contains("/.."))
         .flatMap(name -> mounts.stream().flatMap(mount -> placeIn(mount, name).stream()))
         .findFirst();
@@ -83,7 +87,7 @@ public record ControlGroup(Path folder) {
       }
       group.delete();
     } catch (IOException notAllowed) {
-      // As if it could not end its processes.
+      // Handled like a group without a writable cgroup.kill: no control group is used.
     }
     return Optional.empty();
   }
@@ -96,17 +100,20 @@ public record ControlGroup(Path folder) {
     return folder.toString();
   }
 
-  /** Moves a process into the group, with its later children. False if that is not allowed. */
+  /**
+   * Moves a process into the group, so that its future children are in the group too. Returns false
+   * if the move is not permitted.
+   */
   boolean take(long pid) {
     return write(PROCESSES, Long.toString(pid));
   }
 
-  /** Whether the group, with the groups below it, is certainly empty. */
+  /** Returns true only if the group and all its subgroups are known to be empty. */
   boolean isEmpty() {
     try {
       return Files.readAllLines(folder.resolve("cgroup.events")).contains("populated 0");
     } catch (NoSuchFileException deleted) {
-      // The kernel refuses to delete a group with processes.
+      // The group was deleted, which the kernel allows only if the group is empty.
       return true;
     } catch (IOException notShown) {
       return false;
@@ -133,7 +140,10 @@ public record ControlGroup(Path folder) {
     }
   }
 
-  /** The process ids in the group. A process of another namespace has the id 0 and is left out. */
+  /**
+   * Returns the ids of the processes in the group and its subgroups. Processes in another PID
+   * namespace are listed with the id 0, and are omitted.
+   */
   List<Long> processes() {
     return groups().stream()
         .flatMap(group -> lines(group.resolve(PROCESSES)).stream())
@@ -150,7 +160,10 @@ public record ControlGroup(Path folder) {
     }
   }
 
-  /** The group and the groups below it, which the program may have created; the lowest first. */
+  /**
+   * Returns the directories of the group and of any subgroups that the program has created, with
+   * children before their parents.
+   */
   private List<Path> groups() {
     try (Stream<Path> all = Files.walk(folder)) {
       return all.filter(Files::isDirectory).sorted(Comparator.reverseOrder()).toList();

@@ -23,12 +23,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A program that waits for a signal to run, so that member and supervisor know its process before.
- * A shell waits in its place, and ends if its parent dies.
+ * A program that does not run until {@link #go} is called, so that the member and the supervisor
+ * have its process id beforehand. Until then, a shell waits in that process, and exits if its
+ * parent dies.
  */
 public final class GatedProgram {
 
-  /** Waits for a line. Then it keeps this pipe open, and gives the program an empty input. */
+  /**
+   * The shell script that waits for a line on standard input. It then keeps that pipe open on
+   * another descriptor, and runs the program with an empty standard input.
+   */
   private static final String SCRIPT =
       """
       IFS= read -r line || exit 127
@@ -43,7 +47,10 @@ public final class GatedProgram {
   private static final Duration OUTPUT_TIMEOUT = Duration.ofMillis(100);
   private static final String DEFAULT_PATH = "/usr/bin:/bin";
 
-  /** Names of variables that every shell passes on; dash and busybox drop others. */
+  /**
+   * Matches the variable names that every shell passes on. dash and busybox drop variables with
+   * other names.
+   */
   private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
   private final Process process;
@@ -59,11 +66,14 @@ public final class GatedProgram {
     this.gated = gated;
     relay = piped ? Optional.of(relay(output(process, host))) : Optional.empty();
     pipe = host.proc("").filter(proc -> gated).flatMap(proc -> InheritedPipe.of(process, proc));
-    // Before the program runs, so that all its child processes are in the group, too.
+    // Create the group before the program runs, so that all its child processes are in the group.
     controlGroup = gated ? ControlGroup.with(process.pid()) : Optional.empty();
   }
 
-  /** Without a shell, as on Windows, the program runs at once. Piped output keeps lines whole. */
+  /**
+   * Starts the process. On a system without a shell, such as Windows, the program runs immediately.
+   * If the output is redirected to a pipe, it is copied to standard output in whole lines.
+   */
   public static GatedProgram start(ProcessBuilder builder) throws IOException {
     return start(builder, HostSystem.CURRENT);
   }
@@ -85,7 +95,10 @@ public final class GatedProgram {
     return new GatedProgram(builder.start(), host, sh.isPresent(), piped);
   }
 
-  /** A shell would report a missing program only by its exit status. */
+  /**
+   * Throws if the program is missing or not executable. The shell would report that only through
+   * its exit status.
+   */
   private static void requireProgram(String program, Map<String, String> environment)
       throws IOException {
     String path = program.contains("/") ? "" : environment.getOrDefault("PATH", DEFAULT_PATH);
@@ -100,7 +113,10 @@ public final class GatedProgram {
     throw new IOException("cannot run program '%s': %s".formatted(program, why));
   }
 
-  /** Prefers a shell that passes on all variables, if the environment needs one. */
+  /**
+   * Returns the command that starts the shell. Prefers bash if the environment contains variables
+   * that {@code sh} might drop.
+   */
   private static List<String> shell(Path sh, HostSystem host, Map<String, String> environment) {
     boolean plain =
         environment.keySet().stream().allMatch(name -> VARIABLE.matcher(name).matches());
@@ -129,7 +145,7 @@ public final class GatedProgram {
     pipe.get().watch();
   }
 
-  /** Instead of {@link #go}: kills the shell that waits in the program's place. */
+  /** Kills the waiting shell, so that the program never runs. Called instead of {@link #go}. */
   public void cancel() {
     process.destroyForcibly();
     pipe.ifPresent(InheritedPipe::watch);
@@ -143,19 +159,28 @@ public final class GatedProgram {
     return controlGroup.map(ControlGroup::name).orElse("");
   }
 
-  /** Waits until the last output is passed on, but only briefly if the output is not read. */
+  /**
+   * Waits until the program's remaining output has been copied, but only briefly if standard output
+   * is not being read.
+   */
   public void awaitOutput() throws InterruptedException {
     if (relay.isPresent()) {
       relay.get().join(OUTPUT_TIMEOUT);
     }
   }
 
-  /** Copies the program's output in whole lines, because event lines go there, too. */
+  /**
+   * Starts a thread that copies the program's output to standard output in whole lines, because
+   * event lines are written to the same stream.
+   */
   private static Thread relay(InputStream output) {
     return Thread.ofPlatform().daemon().name("output").start(() -> passOn(output));
   }
 
-  /** A second reading end. Java closes its own with the process, while children still write. */
+  /**
+   * Opens a second read end of the program's output pipe, if possible. Java closes its own read end
+   * when the process exits, although child processes may still be writing.
+   */
   private static InputStream output(Process process, HostSystem host) {
     Optional<Path> descriptor = host.proc(process.pid() + "/fd/1");
     if (descriptor.isEmpty()) {

@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The kind of operating system, and the only source of system paths such as {@code /bin/sh}. */
+/**
+ * The kind of operating system. All system paths, such as {@code /bin/sh}, are obtained from this
+ * enum.
+ */
 public enum HostSystem {
   LINUX,
   /** A Unix without Linux's {@code /proc}, such as macOS. */
@@ -26,8 +29,8 @@ public enum HostSystem {
   }
 
   /**
-   * An absolute Unix path, which need not exist. Safety: empty on Windows, where it would name a
-   * file on the current drive that any user can create.
+   * Returns an absolute Unix path, which need not exist. For security, the result is empty on
+   * Windows, where the path would refer to a file on the current drive that any user can create.
    */
   public Optional<Path> unixPath(String path) {
     return this == WINDOWS ? Optional.empty() : Optional.of(Path.of(path));

@@ -16,16 +16,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * The writing end of a pipe. A program and its children inherit the reading end, and never read.
- * When the last of them has ended, the system reports that, and the future completes. A process
- * that closes inherited descriptors, as sudo does, is not detected.
+ * The write end of a pipe that detects when all processes of a program have exited. The program and
+ * its children inherit the read end, but never read from it. When the last of these processes
+ * exits, a write fails and {@code ended} completes. A process that closes its inherited
+ * descriptors, as sudo does, is not detected.
  */
 record InheritedPipe(Path proc, Path name, OutputStream end, CompletableFuture<Boolean> ended) {
 
-  /** Shells can name this descriptor, and scripts rarely use it. */
+  /**
+   * The file descriptor of the read end. Shells can redirect this descriptor, and scripts rarely
+   * use it.
+   */
   static final int DESCRIPTOR = 9;
 
-  /** Opens a second writing end. Java closes its own with the process, before the children end. */
+  /**
+   * Opens a second write end of the process's standard input. Java closes its own write end when
+   * the process exits, although child processes may still be running.
+   */
   static Optional<InheritedPipe> of(Process process, Path proc) {
     Optional<Path> name = linkOf(descriptors(proc, process.pid()).resolve("0"));
     try (Stream<Path> own = Files.list(descriptors(proc, ProcessHandle.current().pid()))) {
@@ -36,17 +43,22 @@ record InheritedPipe(Path proc, Path name, OutputStream end, CompletableFuture<B
         }
       }
     } catch (IOException | UncheckedIOException notShown) {
-      // As if there were none.
+      // If /proc cannot be read, continue without a pipe.
     }
     return Optional.empty();
   }
 
-  /** Starts to watch. Call it after the process has read its input. */
+  /**
+   * Starts the thread that watches the pipe. Call this method after the process has read its input.
+   */
   void watch() {
     Thread.ofPlatform().daemon().name("inherited-pipe").start(this::fill);
   }
 
-  /** Writes until the pipe is full. The next write blocks until the last reading end is closed. */
+  /**
+   * Writes until the pipe is full. The next write then blocks, and fails when the last read end is
+   * closed.
+   */
   private void fill() {
     byte[] block = new byte[4_096];
     try (end) {
@@ -58,7 +70,10 @@ record InheritedPipe(Path proc, Path name, OutputStream end, CompletableFuture<B
     }
   }
 
-  /** The visible processes with the reading end. This one may use the same descriptor. */
+  /**
+   * Returns the visible processes that hold the read end. The current process is excluded, because
+   * it may use the same descriptor number.
+   */
   List<ProcessHandle> holders() {
     try (Stream<ProcessHandle> all = ProcessHandle.allProcesses()) {
       return all.filter(process -> !process.equals(ProcessHandle.current()))

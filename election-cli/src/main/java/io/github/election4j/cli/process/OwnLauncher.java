@@ -13,10 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The command line for another process of this program, started like the current one. */
+/**
+ * Builds the command line for another JVM that runs code of this command, launched in the same way
+ * as the current JVM.
+ */
 public final class OwnLauncher {
 
-  /** The optional ahead-of-time cache beside the image, which the launcher also uses. */
+  /**
+   * The optional ahead-of-time cache next to the runtime image. The image's launcher script uses
+   * the same file.
+   */
   private static final String CACHE = "election.aot";
 
   private static final String PREFIX = "ELECTION_KEPT_";
@@ -48,7 +54,10 @@ public final class OwnLauncher {
     return words;
   }
 
-  /** Restores variables that the image's launcher has renamed or dropped, for a new process. */
+  /**
+   * Restores, in the environment for a new process, the variables that the image's launcher script
+   * has renamed or dropped.
+   */
   public static void restore(Map<String, String> environment) {
     for (String name : KEPT) {
       String kept = environment.remove(PREFIX + name);

@@ -18,28 +18,38 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
- * Ends all processes of a program. An invisible one may still run, so the visible ones must have
- * ended, the inherited pipe be closed, the control group be empty, and where a system hides
- * processes, the process group, too. Not thread-safe.
+ * Terminates all processes of a program. Some processes may be invisible to this JVM, so the
+ * program counts as ended only if all visible processes have exited, the inherited pipe is closed,
+ * and the control group is empty. On a system that hides processes, the process group must also be
+ * empty. Not thread-safe.
  */
 public final class ProgramProcesses {
 
-  /** How long processes may take to end after SIGKILL before they are reported. */
+  /** How long processes may take to exit after SIGKILL before they are reported as stuck. */
   public static final Duration KILL_TIMEOUT = Duration.ofMillis(750);
 
-  /** How often to search for invisible processes, because each search starts a process. */
+  /**
+   * The minimum interval between searches for invisible processes. Searches are limited because
+   * each search starts a process.
+   */
   private static final long SEARCH_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
-  /** The capability SYS_PTRACE, with which all processes are visible. */
+  /** The bit number of the capability SYS_PTRACE, which makes all processes visible. */
   private static final int CAP_SYS_PTRACE = 19;
 
-  /** On macOS the listing of processes fails now and then, while their number grows. */
+  /**
+   * How often to try listing processes. On macOS, the listing occasionally fails while the number
+   * of processes is growing.
+   */
   private static final int LISTING_ATTEMPTS = 10;
 
   public enum Progress {
     ENDED,
     ENDING,
-    /** SIGKILL was sent long ago, and some processes may still run. */
+    /**
+     * SIGKILL has been due for at least {@code KILL_TIMEOUT}, and some processes may still be
+     * running.
+     */
     STUCK
   }
 
@@ -50,7 +60,7 @@ public final class ProgramProcesses {
   private final LongFunction<Optional<ProcessHandle>> processes;
   private final boolean canHide;
 
-  /** The known processes. Each check adds new ones. */
+  /** The program's processes that have been found so far. Each check adds newly found processes. */
   private final Set<ProcessHandle> found = new LinkedHashSet<>();
 
   private Optional<Long> searchedAtNanos = Optional.empty();
@@ -74,14 +84,20 @@ public final class ProgramProcesses {
     canHide = host.proc("self").map(ProgramProcesses::canHide).orElse(false);
   }
 
-  /** The processes of a program that another process has started; it may have ended already. */
+  /**
+   * Tracks the processes of a program that another process has started. The program may already
+   * have exited.
+   */
   public ProgramProcesses(long program, Optional<ControlGroup> controlGroup) {
     this(program, Optional.empty(), controlGroup, HostSystem.CURRENT, ProcessHandle::of);
   }
 
   /**
-   * Sends SIGTERM to new processes, and SIGKILL to all once the time since it is due is not
-   * negative.
+   * Sends SIGTERM to newly found processes, or SIGKILL to all processes once the grace period has
+   * expired.
+   *
+   * @param forcedForNanos the time since the grace period expired; negative while it is still
+   *     running
    */
   public Progress end(long forcedForNanos) {
     if (forcedForNanos >= 0) {
@@ -97,7 +113,8 @@ public final class ProgramProcesses {
   }
 
   private boolean haveEnded() {
-    // Before any signal, because the children of an ended process can no longer be found.
+    // List the descendants before signalling them, because the children of a process cannot be
+    // found after it has exited.
     Stream<ProcessHandle> roots =
         found.isEmpty() ? processes.apply(program).stream() : List.copyOf(found).stream();
     roots
@@ -119,7 +136,7 @@ public final class ProgramProcesses {
       return false;
     }
     searchedAtNanos = Optional.of(now);
-    // A missing permission does not prove that the process has ended.
+    // Only "No such process" proves that the process group is empty. A permission error does not.
     if (noneLeft && signalGroup("0").contains("No such process")) {
       return true;
     }
@@ -142,7 +159,7 @@ public final class ProgramProcesses {
 
   private void add(ProcessHandle process) {
     if (found.add(process)) {
-      // Without effect on a process that has ended.
+      // These calls have no effect on a process that has already exited.
       if (byForce) {
         process.destroyForcibly();
       } else {
@@ -156,15 +173,19 @@ public final class ProgramProcesses {
   }
 
   /**
-   * On Linux only a zombie has no command. Other systems also hide the command of another user's
-   * process, so there a zombie counts as running until it is reaped.
+   * Returns whether the process is a zombie. On Linux, only a zombie has no command. Other systems
+   * also hide the command of another user's process, so on those systems a zombie counts as running
+   * until it is reaped.
    */
   private boolean isZombie(ProcessHandle process) {
     ProcessHandle.Info info = process.info();
     return host == HostSystem.LINUX && info.command().isEmpty() && info.commandLine().isEmpty();
   }
 
-  /** Only after the visible processes have ended, because they have already got the signal once. */
+  /**
+   * Signals the process group and the control group. Called only after the visible processes have
+   * exited, because they would otherwise receive the signal twice.
+   */
   private void signalGroups() {
     if (byForce) {
       signalGroup("KILL");
@@ -179,7 +200,10 @@ public final class ProgramProcesses {
     return signal(host, name, List.of("-" + program));
   }
 
-  /** Sends a signal by a shell, because Java cannot. Returns the error messages, in English. */
+  /**
+   * Sends a signal with the shell's {@code kill}, because Java cannot signal a process group.
+   * Returns the shell's error messages, in English.
+   */
   static String signal(HostSystem host, String name, List<String> targets) {
     Optional<Path> sh = host.shell("sh");
     if (sh.isEmpty()) {
@@ -227,7 +251,10 @@ public final class ProgramProcesses {
     return "process %d %s".formatted(process.pid(), why);
   }
 
-  /** The state as a letter; D is a wait in the kernel that no signal interrupts. */
+  /**
+   * Returns the letter for the process's state in {@code /proc}. For example, D is an
+   * uninterruptible wait in the kernel.
+   */
   private Optional<String> state(ProcessHandle process) {
     Optional<Path> file = host.proc(process.pid() + "/stat");
     if (file.isEmpty()) {
@@ -241,7 +268,10 @@ public final class ProgramProcesses {
     }
   }
 
-  /** Whether Linux may hide processes of other users ({@code hidepid}), given /proc/self. */
+  /**
+   * Returns whether Linux may hide the processes of other users ({@code hidepid}). {@code self} is
+   * the path {@code /proc/self}.
+   */
   private static boolean canHide(Path self) {
     try {
       return mountHides(Files.readAllLines(self.resolve("mountinfo")))
@@ -251,7 +281,10 @@ public final class ProgramProcesses {
     }
   }
 
-  /** The last mount at a mount point counts, with its own options. */
+  /**
+   * Returns whether {@code /proc} is mounted with {@code hidepid}. If it is mounted several times,
+   * only the options of the last mount apply.
+   */
   static boolean mountHides(List<String> mounts) {
     return mounts.stream()
         .map(mount -> List.of(mount.split(" ", -1)))

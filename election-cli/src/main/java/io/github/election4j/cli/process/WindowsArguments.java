@@ -8,24 +8,30 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Quotes arguments so that a Windows program, which parses its own command line, gets them
- * unchanged. {@link ProcessBuilder} neither escapes quotes nor protects wildcards there.
+ * Quotes arguments so that a Windows program, which parses its own command line, receives them
+ * unchanged. On Windows, {@link ProcessBuilder} neither escapes quotes nor protects wildcards.
  */
 final class WindowsArguments {
 
-  /** Separators, the quote, wildcards, and the operators of {@code cmd} for batch files. */
+  /**
+   * The characters that require quoting: separators, the double quote, wildcards, and the operators
+   * that {@code cmd} interprets for batch files.
+   */
   private static final String SPECIAL = " \t\n\r\u000b\f\"*?&|<>^";
 
   private WindowsArguments() {}
 
-  /** Leaves the first word alone, because {@code ProcessBuilder} quotes the program's path. */
+  /** Quotes all arguments except the program's path, which {@code ProcessBuilder} quotes itself. */
   static List<String> quoteAll(List<String> command) {
     List<String> quoted = new ArrayList<>(List.of(command.getFirst()));
     command.stream().skip(1).map(WindowsArguments::quote).forEach(quoted::add);
     return quoted;
   }
 
-  /** Follows the C runtime: backslashes are doubled only where a quote comes after them. */
+  /**
+   * Quotes an argument by the rules of the C runtime: backslashes are doubled only if a quote
+   * follows them.
+   */
   private static String quote(String argument) {
     if (!argument.isEmpty() && argument.chars().noneMatch(c -> SPECIAL.indexOf(c) >= 0)) {
       return argument;

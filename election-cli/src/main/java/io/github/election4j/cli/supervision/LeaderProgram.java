@@ -39,34 +39,52 @@ import java.util.function.Supplier;
 
 /**
  * Runs a program while the member leads. The leadership task returns only after the program has
- * ended, so the lease is not released earlier. Thread-safe. The process of the {@link Supervision}
- * starts before this member first leads, so that the program can start at once.
+ * exited, so the lease is not released while the program runs. The supervisor process (see {@link
+ * Supervision}) is started before the member first leads, so that the program can start without
+ * delay. Thread-safe.
  */
 public final class LeaderProgram implements AutoCloseable {
 
-  /** The program, whether the member stays when it ends by itself, and whether it is a replica. */
+  /**
+   * How to run the program.
+   *
+   * @param restart whether the member keeps running when the program exits by itself
+   * @param replica whether the member is a replica
+   */
   public record Plan(List<String> program, Duration grace, boolean restart, boolean replica) {}
 
-  /** The least time to a hand-over: a program that ends at once must not pass leadership around. */
+  /**
+   * The minimum time from the program's start to the hand-over after its exit. Otherwise a program
+   * that exits immediately would cause a rapid series of hand-overs.
+   */
   private static final Duration MIN_TENURE = Duration.ofSeconds(1);
 
-  /** The supervisor gets a renewal of the lease at least this many times while it holds. */
+  /**
+   * The minimum number of renewals that are sent to the supervisor within the duration of a lease.
+   */
   private static final int RENEWALS_PER_LEASE = 4;
 
-  /** Longer than the default lease. Nothing depends on it. */
+  /**
+   * The timeout for resigning. It is longer than the default lease, but its exact value does not
+   * matter.
+   */
   private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
 
-  /** After the grace and this time without a report, the member ends the supervisor itself. */
+  /**
+   * If the supervisor has not reported the program's exit within the grace period plus this time,
+   * the member kills the supervisor.
+   */
   private static final Duration OVERDUE = ProgramProcesses.KILL_TIMEOUT.plusMillis(250);
 
-  /** The exit status of a shell for a program that was killed by SIGKILL. */
+  /** The exit status that a shell reports for a program that was killed by SIGKILL. */
   private static final int STATUS_OF_KILLED = 137;
 
   /**
-   * The program cannot be stopped. After other exit statuses a member may be restarted, but this
-   * one must not run beside the old program.
+   * The exit status if the program cannot be stopped. After any other exit status the member may be
+   * restarted, but after this status it must not be restarted while the old program is still
+   * running.
    */
   private static final int EXIT_PROGRAM_STUCK = 4;
 
@@ -81,7 +99,10 @@ public final class LeaderProgram implements AutoCloseable {
   private final Thread reader;
   private final CompletableFuture<Integer> ended = new CompletableFuture<>();
 
-  /** On a platform thread, because no caller may wait for a stopped supervisor. */
+  /**
+   * Writes instructions to the supervisor on a separate platform thread, so that callers never
+   * block on a suspended supervisor.
+   */
   private final ExecutorService instructions =
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name("supervisor-instructions").factory());
@@ -91,7 +112,10 @@ public final class LeaderProgram implements AutoCloseable {
   private volatile boolean closed;
   private volatile boolean programStuck;
 
-  /** Starts the supervisor but no program yet. One thread passes on all reports. */
+  /**
+   * Starts the supervisor, but not yet the program. A single thread passes all of the supervisor's
+   * reports to {@code reports}.
+   */
   @SuppressWarnings("FutureReturnValueIgnored") // Closing the socket has no result.
   public LeaderProgram(
       Plan plan, boolean lines, Consumer<SupervisorMessage> reports, Terminal terminal)
@@ -109,7 +133,8 @@ public final class LeaderProgram implements AutoCloseable {
       throw new UsageException(
           "Cannot start the program's supervisor process: " + UsageException.describe(impossible));
     }
-    // This also starts the executor's thread, which may be impossible at the first instruction.
+    // This also starts the executor's thread now, because starting a thread may be impossible by
+    // the time of the first instruction.
     instructions.execute(this::sendProgram);
     reader = Thread.ofPlatform().daemon().name("supervisor-reports").start(this::readReports);
     supervisor.onExit().thenRun(socket::close);
@@ -120,7 +145,7 @@ public final class LeaderProgram implements AutoCloseable {
     try {
       ProgramArguments.write(plan.program(), supervisor.getOutputStream());
     } catch (IOException supervisorIsGone) {
-      // The reader of its reports notices that too, and handles it.
+      // readReports also detects that the supervisor has exited, and handles that case.
     }
   }
 
@@ -150,7 +175,7 @@ public final class LeaderProgram implements AutoCloseable {
     }
   }
 
-  /** A run of the program, from the request until its end is certain. */
+  /** One run of the program, from the instruction to start it until its exit is confirmed. */
   private static final class Run {
     private final String group;
     private final String id;
@@ -179,14 +204,17 @@ public final class LeaderProgram implements AutoCloseable {
     }
   }
 
-  /** {@code heartbeatInterval} is the configured one. */
+  /**
+   * Runs the program whenever {@code member} leads. {@code heartbeatInterval} is the configured
+   * interval, without stretching.
+   */
   public void lead(String group, Supplier<String> id, Election member, Duration heartbeatInterval) {
     RestartBackOff backOff = new RestartBackOff();
     try {
       member.whileLeader(
           leadership -> {
-            // A supervisor that is still starting reads the instruction late, when a renewed lease
-            // holds.
+            // A supervisor that is still starting may read the instruction after the lease in it
+            // has expired. In that case, retry with the renewed lease.
             Run run;
             do {
               run = new Run(group, id.get(), member, leadership);
@@ -194,11 +222,14 @@ public final class LeaderProgram implements AutoCloseable {
             } while (run.over.join().kind() == Kind.TOO_LATE && leadership.isValid());
           });
     } catch (IllegalStateException endsAlready) {
-      // The member has ended, and its last event has the reason.
+      // The member has already stopped, and its last event contains the reason.
     }
   }
 
-  /** The exit status of the process, when the program is over and is not restarted. */
+  /**
+   * Returns a future that completes with the exit status for this process when the program has
+   * finished and will not be restarted.
+   */
   public CompletableFuture<Integer> ended() {
     return ended;
   }
@@ -217,7 +248,7 @@ public final class LeaderProgram implements AutoCloseable {
           run.over.get(
               untilRenewalNanos(leadership.remaining(), heartbeatInterval), TimeUnit.NANOSECONDS);
         } catch (TimeoutException renewalIsDue) {
-          // By the next round.
+          // The next iteration sends the renewal.
         } catch (ExecutionException mistake) {
           throw new IllegalStateException(mistake);
         }
@@ -229,15 +260,20 @@ public final class LeaderProgram implements AutoCloseable {
     }
   }
 
-  /** Reads the clock first. Otherwise a pause between the two readings would extend the lease. */
+  /**
+   * Returns the {@link System#nanoTime} at which the lease expires. The clock is read before the
+   * remaining time, because a pause between the two readings would otherwise extend the lease.
+   */
   private static long endOfLease(Leadership leadership) {
     long now = System.nanoTime();
     return now + leadership.remaining().toNanos();
   }
 
   /**
-   * The supervisor's deadline lags behind the lease by up to this time, which a pause must not use
-   * up. So a stretched lease is passed on at least once in each configured heartbeat interval.
+   * Returns the time until the next renewal is sent to the supervisor. The supervisor's deadline
+   * lags behind the lease by up to this time, which shortens the pause that the program can
+   * survive. Even a stretched lease is therefore sent at least once per configured heartbeat
+   * interval.
    */
   static long untilRenewalNanos(Duration leaseLeft, Duration heartbeatInterval) {
     return Math.min(leaseLeft.toNanos() / RENEWALS_PER_LEASE, heartbeatInterval.toNanos());
@@ -245,7 +281,8 @@ public final class LeaderProgram implements AutoCloseable {
 
   private void start(Run run) {
     running.put(run.group, run);
-    // After that, because the end of the supervisor is noted before its runs are counted.
+    // Check after registering the run. onGone sets the flag before it reads the runs, so at least
+    // one of the two methods handles this run.
     if (!gone && !closed) {
       instruct(Kind.RUN, run);
     } else if (running.remove(run.group, run)) {
@@ -255,8 +292,9 @@ public final class LeaderProgram implements AutoCloseable {
   }
 
   /**
-   * Instructs the supervisor to end the program. If it does not report long after the grace, it was
-   * stopped or hangs, and this process ends the program.
+   * Instructs the supervisor to terminate the program. If no report arrives within the grace period
+   * plus {@link #OVERDUE}, the supervisor is suspended or hangs. This process then kills the
+   * supervisor and terminates the program itself.
    */
   private void end(Run run) {
     if (run.over.isDone()) {
@@ -283,7 +321,7 @@ public final class LeaderProgram implements AutoCloseable {
             run.message(kind, run.leaseUntilNanos, kind == Kind.RUN ? run.id : "")
                 .write(supervisor.getOutputStream());
           } catch (IOException supervisorIsGone) {
-            // The reader of its reports notices that too, and handles it.
+            // readReports also detects that the supervisor has exited, and handles that case.
           }
         });
   }
@@ -309,13 +347,16 @@ public final class LeaderProgram implements AutoCloseable {
       ended.complete((int) over.number());
     } else if (leadership.isValid()) {
       long pause = over.isByItself() ? Math.max(0, MIN_TENURE.toNanos() - passed) : 0;
-      // On another thread, because a hand-over waits for this task.
+      // Resign on another thread, because a hand-over waits for this task to return.
       CompletableFuture.delayedExecutor(pause, TimeUnit.NANOSECONDS, VIRTUAL_THREADS)
           .execute(() -> handOver(run.member, leadership));
     }
   }
 
-  /** Among replicas an observer can take over, because the leader makes it a voter. */
+  /**
+   * Returns whether no other member can take over. Among replicas even an observer can take over,
+   * because the leader makes it a voter.
+   */
   private boolean isAlone(Election member) {
     return member.status().members().stream()
             .filter(each -> plan.replica() || (each.voter() && each.priority() > 0))
@@ -323,7 +364,10 @@ public final class LeaderProgram implements AutoCloseable {
         <= 1;
   }
 
-  /** An ineligible member hands over, and is passed by, so the program reaches every other one. */
+  /**
+   * Makes the member ineligible for the duration of {@code pause}. An ineligible member hands over
+   * and is skipped in elections, so every other member gets a turn to run the program.
+   */
   private void stayOut(Run run, long status, Duration pause) {
     run.member.eligible(false);
     terminal.printMessage(
@@ -372,7 +416,8 @@ public final class LeaderProgram implements AutoCloseable {
       reports.accept(report);
     }
     if (report.kind() == Kind.STUCK) {
-      // Until this process has ended, it must not win an election beside the old program.
+      // Until this process exits, the member must not win an election, because the old program is
+      // still running.
       run.ifPresent(stuck -> stuck.member.eligible(false));
     }
     if (report.kind() == Kind.STUCK && !programStuck) {
@@ -401,8 +446,9 @@ public final class LeaderProgram implements AutoCloseable {
   }
 
   /**
-   * Ends programs whose supervisor has died. False if that is uncertain, also because the
-   * supervisor did not report the process. Then the lease is not released.
+   * Terminates the programs whose supervisor has died. Returns false if a program may still be
+   * running, including when the supervisor never reported its process id. In that case the lease is
+   * not released.
    */
   private boolean endOrphans(List<Run> left) {
     long start = System.nanoTime();
@@ -426,7 +472,10 @@ public final class LeaderProgram implements AutoCloseable {
     return over;
   }
 
-  /** Ends the supervisor and its programs. It is killed if it hangs without one. Idempotent. */
+  /**
+   * Stops the supervisor and its programs. The supervisor is killed if it does not exit in time
+   * although no program is running. Idempotent.
+   */
   @Override
   public void close() {
     closed = true;
@@ -435,7 +484,7 @@ public final class LeaderProgram implements AutoCloseable {
           try {
             supervisor.getOutputStream().close();
           } catch (IOException supervisorIsGone) {
-            // It has ended already.
+            // The supervisor has already exited.
           }
         });
     try {

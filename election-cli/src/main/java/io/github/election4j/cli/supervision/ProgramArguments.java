@@ -12,8 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The program and its arguments, as the first data on a supervisor's standard input. On the
- * supervisor's command line, Windows would expand wildcards in them and remove quotes.
+ * Transfers the program and its arguments as the first data on the supervisor's standard input.
+ * They are not passed on the supervisor's command line, because Windows would expand wildcards and
+ * remove quotes there.
  */
 final class ProgramArguments {
 
@@ -23,7 +24,7 @@ final class ProgramArguments {
     DataOutputStream out = new DataOutputStream(stream);
     out.writeInt(words.size());
     for (String word : words) {
-      // Not writeUTF, which takes at most 64 KiB.
+      // writeUTF cannot be used, because it is limited to 64 KiB.
       out.writeInt(word.length());
       out.writeChars(word);
     }

@@ -23,11 +23,12 @@ import java.util.Set;
 
 /**
  * The connection from a supervisor to its member: a Unix domain socket in a directory that no other
- * user can enter. It is deleted as soon as the supervisor has connected.
+ * user can access. The socket file and the directory are deleted as soon as the supervisor has
+ * connected.
  */
 record ReportSocket(ServerSocketChannel server, Path path) implements Closeable {
 
-  /** Writable even in containers with a read-only root. */
+  /** A directory that is writable even in containers with a read-only root file system. */
   private static final String SHARED_MEMORY = "/dev/shm";
 
   static ReportSocket open() throws IOException {
@@ -87,12 +88,13 @@ record ReportSocket(ServerSocketChannel server, Path path) implements Closeable 
       member.close();
       throw memberIsGone;
     } finally {
-      // The member deletes it, too, because either process may have been killed.
+      // Both the supervisor and the member delete the socket file, because either process may have
+      // been killed.
       delete(path);
     }
   }
 
-  /** Also ends a waiting accept. Idempotent. */
+  /** Closes and deletes the socket, which also makes a blocked {@link #accept} fail. Idempotent. */
   @Override
   public void close() {
     try {

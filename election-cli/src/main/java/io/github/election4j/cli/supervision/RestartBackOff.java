@@ -6,23 +6,29 @@ package io.github.election4j.cli.supervision;
 
 import java.time.Duration;
 
-/** How long a member does not lead a group after its program has failed. */
+/** Computes how long a member remains ineligible in a group after its program has failed. */
 final class RestartBackOff {
 
   /**
-   * Long enough for the others to try. If all of three fail, they lead 9 times in the first minute.
+   * The first delay, which is long enough for the other members to try. If the program fails on all
+   * of three members, it is started 9 times in the first minute.
    */
   private static final Duration FIRST = Duration.ofSeconds(10);
 
-  /** No other member can take over, so a longer wait would only lengthen the outage. */
+  /**
+   * The first delay if no other member can take over. A longer delay would only prolong the outage.
+   */
   private static final Duration FIRST_ALONE = Duration.ofSeconds(1);
 
   private static final Duration MAX = Duration.ofMinutes(5);
 
-  /** A program that has run for so long has worked, and earlier failures are forgotten. */
+  /** A run of at least this duration counts as successful, and resets the back-off. */
   private static final Duration GOOD_RUN = Duration.ofMinutes(1);
 
-  /** The runs of a group use this one after the other, on different threads. */
+  /**
+   * The latest delay. Volatile, because successive runs of a group access it from different
+   * threads.
+   */
   private volatile Duration latest = Duration.ZERO;
 
   /** Called at the end of every run, before {@link #afterFailure}. */

@@ -28,12 +28,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Starts and ends the program of one group on the member's instructions, and ends it without a
- * timely renewal of the lease or without the member. Any thread may pass messages.
+ * Starts and stops the program of one group as the member instructs. The program is also stopped if
+ * the lease is not renewed in time, or if the member's process exits. Any thread may call {@link
+ * #on}.
  *
- * <p>All supervisions of a member run in one process. Instructions arrive on standard input, which
- * is closed when the member's process ends. Reports go through a {@link ReportSocket}, because the
- * programs use standard output.
+ * <p>All {@code Supervision} instances of a member run in one supervisor process. Instructions
+ * arrive on standard input, which is closed when the member's process exits. Reports are sent
+ * through a {@link ReportSocket}, because the programs use standard output.
  */
 public final class Supervision {
 
@@ -43,21 +44,29 @@ public final class Supervision {
   static final String SIGNAL = "the supervisor was told to end";
   static final String MEMBER = "the member is gone";
 
-  /** The exit status of a shell for a program that it cannot start. */
+  /** The exit status that a shell reports for a program that it cannot start. */
   static final int CANNOT_START = 127;
 
-  /** How often to check the processes of an ending program. */
+  /** How often to check the processes of a program that is being terminated. */
   static final long POLL_NANOS = Duration.ofMillis(10).toNanos();
 
-  /** The same, after it was reported that the program does not end. */
+  /** Replaces {@link #POLL_NANOS} after the program has been reported as stuck. */
   private static final long STUCK_POLL_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** A signal usually goes to the member, too, which then ends its supervisor within this time. */
+  /**
+   * How long the supervisor waits for the member after a termination signal. The member usually
+   * receives the same signal, and then stops its supervisor within this time.
+   */
   private static final Duration EXIT_TIMEOUT_AFTER_SIGNAL = Duration.ofSeconds(5);
 
   private static final long IDLE_NANOS = Duration.ofHours(1).toNanos();
 
-  /** The program, its grace after SIGTERM, and whether its output is copied in whole lines. */
+  /**
+   * How to run the program.
+   *
+   * @param grace the time between SIGTERM and SIGKILL
+   * @param lines whether the program's output is copied in whole lines
+   */
   record Plan(
       List<String> program, Map<String, String> environment, Duration grace, boolean lines) {}
 
@@ -129,7 +138,10 @@ public final class Supervision {
     return run.reportedStuck ? STUCK_POLL_NANOS : POLL_NANOS;
   }
 
-  /** Before the lease is judged, because a later renewal may be among the waiting messages. */
+  /**
+   * Processes all queued messages. Called before the lease is checked, because the queue may
+   * contain a renewal.
+   */
   private void takeWaiting() {
     for (SupervisorMessage next = messages.poll(); next != null; next = messages.poll()) {
       take(next);
@@ -151,7 +163,7 @@ public final class Supervision {
         end(MEMBER);
       }
       default -> {
-        // The check after each message handles the other kinds.
+        // The other kinds need only the call of check that follows each message.
       }
     }
   }
@@ -168,10 +180,11 @@ public final class Supervision {
       GatedProgram started = GatedProgram.start(processBuilder(instruction));
       Run run = new Run(instruction, started);
       running = Optional.of(run);
-      // The member must know the process first, to end it if this supervisor dies.
+      // Report the process id before the program runs, so that the member can terminate the program
+      // if this supervisor dies.
       member.accept(
           instruction.reply(Kind.STARTED, started.process().pid(), started.controlGroup()));
-      // The creation of the process may have outlasted the lease.
+      // The lease may have expired while the process was being created.
       takeWaiting();
       if (hasPassed(run.leaseUntilNanos)) {
         end(LEASE);
@@ -208,7 +221,10 @@ public final class Supervision {
     }
   }
 
-  /** Does all due work. It also ends processes that a program has left behind. */
+  /**
+   * Detects that the program has exited or the lease has expired, continues any termination in
+   * progress, and reports the result. Also terminates processes that the program has left behind.
+   */
   private void check(Run run) throws InterruptedException {
     Process process = run.program.process();
     if (!process.isAlive()) {
@@ -233,15 +249,16 @@ public final class Supervision {
   }
 
   /**
-   * The arguments are the member's socket, the grace in nanoseconds, and whether output is copied
-   * in whole lines. Standard input begins with the {@link ProgramArguments}.
+   * Runs the supervisor process. The arguments are the path of the member's socket, the grace
+   * period in nanoseconds, and whether output is copied in whole lines. Standard input begins with
+   * the {@link ProgramArguments}.
    */
   public static void main(String[] words) throws IOException, InterruptedException {
     OutputStream reports;
     try {
       reports = ReportSocket.connect(Path.of(words[0]));
     } catch (IOException memberIsGone) {
-      // Its start was refused, and it has printed why.
+      // The member failed to start, and has already printed the reason.
       return;
     }
     Map<String, Supervision> groups = new ConcurrentHashMap<>();
@@ -265,7 +282,7 @@ public final class Supervision {
     } catch (IOException memberIsGone) {
       end(groups);
     }
-    // Not exit, because it would wait for the shutdown hook, which waits for this thread.
+    // System.exit would wait for the shutdown hook, which in turn waits for this thread.
     Runtime.getRuntime().halt(Subcommand.EXIT_DONE);
   }
 
@@ -273,7 +290,8 @@ public final class Supervision {
     try {
       report.write(reports);
     } catch (IOException memberIsGone) {
-      // The end of the instructions reports the same and is handled.
+      // The main method also detects the member's exit, when standard input is closed, and handles
+      // it.
     }
   }
 
@@ -284,7 +302,10 @@ public final class Supervision {
     }
   }
 
-  /** After a signal, which may have gone to the whole terminal, the programs end first. */
+  /**
+   * Terminates the programs before the supervisor exits on a signal. The signal may have been sent
+   * to all processes of the terminal.
+   */
   private static void endAfterSignal(Map<String, Supervision> groups, Thread main) {
     groups.values().forEach(group -> group.on(SupervisorMessage.of(Kind.SIGNALLED)));
     try {

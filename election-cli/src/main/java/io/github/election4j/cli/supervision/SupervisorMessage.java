@@ -13,38 +13,60 @@ import java.io.OutputStream;
 /**
  * A message between a member and the supervisor of its programs, or within the supervisor.
  *
- * <p>The end of a lease is a moment of {@link System#nanoTime}, because a relative time would grow
- * by as long as the message waits in the pipe. Both processes run the same JVM binary on one host,
- * which reads the system's monotonic clock, so their readings can be compared.
+ * <p>The end of a lease is sent as a value of {@link System#nanoTime}, because a relative time
+ * would extend the lease by the time that the message spends in the pipe. Both processes run the
+ * same JVM binary on the same host, and that JVM reads the system's monotonic clock, so their
+ * values can be compared.
  */
 public record SupervisorMessage(Kind kind, String group, long term, long number, String text) {
 
   private static final int MAX_TEXT_LENGTH = 2_000;
 
-  /** The kinds of messages. Their comments explain the number; the text is for people. */
+  /**
+   * The kinds of messages. The comment on each kind defines its {@code number}. Unless stated
+   * otherwise, {@code text} is a human-readable description.
+   */
   public enum Kind {
-    /** Start the program, unless one runs. Number: the end of the lease. Text: the member's id. */
+    /**
+     * Starts the program, unless it is already running. {@code number} is the end of the lease, and
+     * {@code text} is the member's id.
+     */
     RUN,
-    /** The lease was renewed. Number: the end of the lease. */
+    /** The lease was renewed. {@code number} is the new end of the lease. */
     RENEW,
     END,
-    /** The program runs. Number: its process id. Text: its control group, if it has one. */
+    /**
+     * The program has started. {@code number} is its process id, and {@code text} is its control
+     * group, if any.
+     */
     STARTED,
-    /** The program got SIGKILL long ago, and some of its processes may still run. */
+    /**
+     * Some of the program's processes may still be running, although the timeout after SIGKILL has
+     * expired.
+     */
     STUCK,
-    /** The program could not be started. Number: the exit status. */
+    /** The program could not be started. {@code number} is the exit status. */
     NOT_STARTED,
-    /** The lease of a {@link #RUN} had ended when it was read, so nothing was started. */
+    /**
+     * The lease in a {@link #RUN} message had expired when the supervisor read the message, so the
+     * program was not started.
+     */
     TOO_LATE,
-    /** The program has ended by itself, with all its child processes. Number: its exit status. */
+    /**
+     * The program has exited by itself, and none of its child processes remains. {@code number} is
+     * its exit status.
+     */
     ENDED_BY_ITSELF,
-    /** The program was ended, with all its children. Number: its exit status. Text: the reason. */
+    /**
+     * The program and all its child processes were terminated. {@code number} is its exit status,
+     * and {@code text} is the reason.
+     */
     ENDED,
-    /** Internal to the supervisor: a program may have ended. */
+    /** Internal to the supervisor: a program may have exited. */
     CHECK,
-    /** Internal to the supervisor: it got a signal to end. */
+    /** Internal to the supervisor: the supervisor has received a termination signal. */
     SIGNALLED,
-    /** Internal to the supervisor: the member has ended. */
+    /** Internal to the supervisor: the member's process has exited. */
     MEMBER_GONE
   }
 
@@ -68,7 +90,7 @@ public record SupervisorMessage(Kind kind, String group, long term, long number,
     return kind == Kind.NOT_STARTED || kind == Kind.ENDED_BY_ITSELF;
   }
 
-  /** Writes the message with one write. */
+  /** Writes the message to the stream with a single write call. */
   void write(OutputStream stream) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
@@ -81,7 +103,10 @@ public record SupervisorMessage(Kind kind, String group, long term, long number,
     stream.flush();
   }
 
-  /** Waits for the next message. Throws at the end of the stream. */
+  /**
+   * Blocks until the next message has been read. Throws an {@link IOException} at the end of the
+   * stream.
+   */
   static SupervisorMessage read(DataInputStream in) throws IOException {
     String kind = in.readUTF();
     try {
