@@ -14,15 +14,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Combines the events of all members of a group: leaderships, and whom each member follows. */
+/**
+ * Combines the events of all members of a group into a list of leaderships, and tracks which leader
+ * each member follows.
+ */
 public final class LeaderHistory {
 
   public record Tenure(String group, String leader, long term, Instant since) {}
 
   /**
-   * What followed the kill of a leader.
+   * The leaderships that followed the kill of a leader.
    *
-   * @param endedAt the kill, or the earlier time at which the leader reported its loss
+   * @param endedAt the time of the kill, or the earlier time at which the leader reported the loss
+   *     of its leadership
    */
   public record Failover(Tenure before, Instant endedAt, Instant killedAt, List<Tenure> after) {
 
@@ -30,12 +34,15 @@ public final class LeaderHistory {
       return after.size() == 1 && after.getFirst().term() > before.term();
     }
 
-    /** From the kill to the next leader. */
+    /** Returns the time from the kill until the next leader became active. */
     public Duration gap() {
       return Duration.between(killedAt, after.getFirst().since());
     }
 
-    /** Longer than {@link #gap} if the leadership had ended before the kill. */
+    /**
+     * Returns the time without a leader, which is longer than {@link #gap} if the leadership had
+     * ended before the kill.
+     */
     public Duration withoutLeader() {
       return Duration.between(endedAt, after.getFirst().since());
     }
@@ -64,12 +71,15 @@ public final class LeaderHistory {
       }
       case STOPPED -> endTenureOf(member);
       default -> {
-        // Known from the followers only.
+        // Other events neither start nor end a leadership.
       }
     }
   }
 
-  /** Records that a member's process has ended, so it neither leads nor follows. */
+  /**
+   * Records that a member's process has ended, so that the member no longer counts as a leader or
+   * follower.
+   */
   void forget(String member) {
     lastEvents.remove(member);
     endTenureOf(member);
@@ -80,7 +90,7 @@ public final class LeaderHistory {
     return lastEvents.containsKey(member);
   }
 
-  /** The number of running members that vote, by their last events. */
+  /** Returns the number of running members whose latest event has the role leader or follower. */
   public long voters() {
     return lastEvents.values().stream()
         .filter(last -> Set.of("leader", "follower").contains(last.role()))

@@ -34,12 +34,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Members on this machine, each in its own process, connected by TCP on loopback. Their standard
- * input is a pipe from this process, so all end with it. Not thread-safe, except for closing.
+ * A cluster on this machine, in which each member has its own process and connects by TCP on
+ * loopback. The standard input of each member is a pipe from this process, so all members exit when
+ * this process exits. Not thread-safe, except for {@link #close}.
  */
 public final class LocalCluster implements AutoCloseable {
 
-  /** The name of the first group; the others add a number. */
+  /** The name of the first group. Further groups have this name followed by a number. */
   public static final String GROUP = "demo";
 
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
@@ -54,15 +55,18 @@ public final class LocalCluster implements AutoCloseable {
   private final Consumer<EventLine> listener;
   private final Map<String, Process> running = new ConcurrentSkipListMap<>();
 
-  /** Held while a process starts, and while all end. */
+  /** Held while a process is started, and while {@link #close} stops all processes. */
   private final ReentrantLock lock = new ReentrantLock();
 
   private volatile boolean closed;
 
-  /** A line from a member's process, or none at the end of its output. */
+  /** A line of output from a member's process. {@code line} is empty at the end of the stream. */
   private record Output(String id, Process process, Optional<String> line) {}
 
-  /** Chooses addresses and a directory, and starts no process yet. Each member is in all groups. */
+  /**
+   * Chooses the addresses and creates a temporary directory, but does not start any process. Each
+   * member belongs to all groups.
+   */
   public LocalCluster(
       int size, int groups, UnaryOperator<List<String>> launcher, Consumer<EventLine> listener)
       throws IOException {
@@ -70,7 +74,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * As the other constructor, with {@code name} in place of {@link #GROUP}, perhaps of replicas.
+   * Like the other constructor, but uses {@code name} instead of {@link #GROUP}. If {@code
+   * replicas} is true, the members are replicas instead of persistent members.
    */
   public LocalCluster(
       String name,
@@ -150,7 +155,7 @@ public final class LocalCluster implements AutoCloseable {
       }
       Process process = builder.start();
       running.put(id, process);
-      // A platform thread, because reading a pipe may pin a carrier of virtual threads.
+      // Use a platform thread, because reading a pipe may pin the carrier of a virtual thread.
       Thread.ofPlatform().daemon().name("read-" + id).start(() -> read(id, process));
       return process;
     } finally {
@@ -159,7 +164,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   Path messages(String id) {
-    // Windows allows no colon in the name of a file.
+    // Windows does not allow a colon in a file name.
     return folder.resolve(id.replace(':', '-') + ".messages");
   }
 
@@ -167,13 +172,16 @@ public final class LocalCluster implements AutoCloseable {
     try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
       reader.lines().forEach(line -> outputs.add(new Output(id, process, Optional.of(line))));
     } catch (IOException | UncheckedIOException processIsGone) {
-      // The same as the end of its output.
+      // A read error is treated as the end of the stream.
     } finally {
       outputs.add(new Output(id, process, Optional.empty()));
     }
   }
 
-  /** Lets a member's process end: that is no fault, and closing the cluster leaves it alone. */
+  /**
+   * Stops tracking a member's process and returns the process. Its exit is then not reported as an
+   * error, and {@link #close} does not stop it.
+   */
   public Process release(String id) {
     return Optional.ofNullable(running.remove(id)).orElseThrow();
   }
@@ -229,7 +237,7 @@ public final class LocalCluster implements AutoCloseable {
                 id, process.exitValue(), String.join(" / ", Files.readAllLines(messages(id)))));
   }
 
-  /** Ends all processes, with a hand-over if possible, and deletes all files. Idempotent. */
+  /** Stops all processes, with a hand-over if possible, and deletes all files. Idempotent. */
   @Override
   public void close() {
     lock.lock();

@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds free ports below the range for outgoing connections. Otherwise a connection to the port of
- * a killed member could get that port as its local one, and reach itself.
+ * Finds free ports below the ephemeral port range. Within that range, a connection to the port of a
+ * killed member could be assigned the same port as its local port, and connect to itself.
  */
 public final class LoopbackPorts {
 
   private static final int MIN_PORT = 10_240;
 
-  /** The test kit's {@code FreePorts} reserves the ports from here up, without binding them. */
+  /** The test kit's {@code FreePorts} reserves this port and higher ports without binding them. */
   private static final int MAX_PORT = 16_000;
 
   private static final int MAX_ATTEMPTS = 1_000;
@@ -39,7 +39,7 @@ public final class LoopbackPorts {
       try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         ports.add(free.getLocalPort());
       } catch (IOException inUse) {
-        // The next try takes another one.
+        // The next attempt picks another random port.
       }
     }
     return List.copyOf(ports);

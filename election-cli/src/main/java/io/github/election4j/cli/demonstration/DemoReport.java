@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reports a demonstration as JSON, or as a timeline for people, and as a picture on request. */
+/**
+ * Prints the progress of the demo as JSON or as a human-readable timeline, and optionally adds it
+ * to a {@link Picture}.
+ */
 final class DemoReport {
 
   private static final int TIMELINE_INDENT = 16;
@@ -42,9 +45,10 @@ final class DemoReport {
   private String group = LocalCluster.GROUP;
 
   /**
-   * For one group it shows a timeline, for several groups how many each member leads.
+   * Creates a report that prints a timeline for a single group. For several groups, the report
+   * prints how many groups each member leads.
    *
-   * @param allEvents whether the timeline has every event, or only the changes of leader
+   * @param allEvents whether the timeline includes every event, instead of only the leader changes
    */
   DemoReport(
       Terminal terminal,
@@ -63,7 +67,7 @@ final class DemoReport {
     return new Json().put("at", Timestamps.text(at)).put("group", group).put("event", event);
   }
 
-  /** For programs and the picture. */
+  /** Adds a JSON line to the picture, if any, and prints the line in JSON mode. */
   private void emit(Object line) {
     picture.ifPresent(drawn -> drawn.takeLine(line.toString()));
     if (json) {
@@ -71,14 +75,14 @@ final class DemoReport {
     }
   }
 
-  /** For people. */
+  /** Prints human-readable text, except in JSON mode. */
   private void show(String text) {
     if (!json) {
       terminal.print(text);
     }
   }
 
-  /** Begins the part in which the members of a new cluster start. */
+  /** Begins the section of the report in which the members of a new cluster start. */
   void beginCluster(Instant at, Mode mode, String cluster) {
     group = mode.group;
     begin(at, mode.title + ": " + cluster);
@@ -139,7 +143,7 @@ final class DemoReport {
             .formatted(milliseconds(Duration.between(zero, at)), voters, all));
   }
 
-  /** All members agree on the first leader of each group. */
+  /** Reports that all members agree on the first leader of each group. */
   void elected(Set<String> running, List<Tenure> leaders) {
     reportAgreement(running, leaders);
     Tenure last = Collections.max(leaders, Comparator.comparing(Tenure::since));
@@ -150,7 +154,7 @@ final class DemoReport {
                 milliseconds(Duration.between(zero, last.since()))));
   }
 
-  /** All members agree on the leader of each group again, after a kill. */
+  /** Reports that, after a kill, all running members again agree on the leader of each group. */
   void replaced(Set<String> running, List<Tenure> leaders, List<Failover> failovers) {
     reportAgreement(running, leaders);
     Failover first = failovers.getFirst();
@@ -203,7 +207,7 @@ final class DemoReport {
     }
   }
 
-  /** Ends the current part: its timeline is complete. */
+  /** Ends the current section of the report, and prints its timeline. */
   void end() {
     moments.sort(Map.Entry.comparingByKey());
     for (Map.Entry<Instant, String> moment : moments) {

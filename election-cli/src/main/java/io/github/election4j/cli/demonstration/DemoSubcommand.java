@@ -39,19 +39,23 @@ import java.util.stream.Stream;
 
 public final class DemoSubcommand extends Subcommand {
 
-  /** Includes the start of the JVMs, which can take half a minute on an overloaded machine. */
+  /**
+   * How long to wait for an election. This includes the start of the JVMs, which can take half a
+   * minute on an overloaded machine.
+   */
   private static final Duration ELECTION_WAIT = Duration.ofSeconds(60);
 
-  /** A slow machine needs as much longer for each group. */
+  /** Added to {@link #ELECTION_WAIT} for each group, to allow for a slow machine. */
   private static final Duration WAIT_PER_GROUP = Duration.ofMillis(100);
 
   /**
-   * A member that has just restarted delays a failover by up to the longest lease, because it may
-   * have promised one before. This is that lease with the default times.
+   * The pause before each kill, equal to the longest lease with the default timing. A member that
+   * has just restarted delays a failover by up to that time, because it may have promised such a
+   * lease before the restart.
    */
   private static final Duration PAUSE_BEFORE_KILL = Duration.ofSeconds(2);
 
-  /** The leader of replicas keeps an odd number of voters, up to this one. */
+  /** In a cluster of replicas, the leader keeps an odd number of voters, up to this maximum. */
   private static final int MAX_REPLICA_VOTERS = 5;
 
   private final Class<?> main;
@@ -94,7 +98,7 @@ public final class DemoSubcommand extends Subcommand {
             terminal, groups > 1, arguments.has("events"), arguments.has("json"), picture);
     try {
       if (drawing.isPresent()) {
-        // Before any process is started, because an unwritable file is a wrong option.
+        // An unwritable file is an invalid option, so detect it before any process is started.
         Files.writeString(drawing.get(), "");
       }
       try {
@@ -142,10 +146,13 @@ public final class DemoSubcommand extends Subcommand {
         OwnLauncher.words(main, Stream.concat(words.stream(), options.stream()).toList());
   }
 
-  /** The part of the demo that runs on one cluster. {@code kills} counts those of all clusters. */
+  /**
+   * The part of the demo that runs on one cluster. {@code kills} is the total number of kills in
+   * all clusters.
+   */
   private record ClusterRun(Mode mode, LocalCluster cluster, DemoReport report, int kills) {
 
-    /** Starts the members, and does the kills with the numbers {@code first} to {@code last}. */
+    /** Starts the members, and performs the kills numbered {@code first} to {@code last}. */
     List<Kill> run(int first, int last) throws IOException, InterruptedException {
       startAll();
       List<Kill> done = new ArrayList<>();
@@ -165,7 +172,10 @@ public final class DemoSubcommand extends Subcommand {
       return done;
     }
 
-    /** Waits for all votes, because the next kill must not take the majority. */
+    /**
+     * Starts a replica in place of the killed one, and waits until the cluster has all its voters
+     * again, so that a majority survives the next kill.
+     */
     private void replace(String victim) throws IOException, InterruptedException {
       report.begin(Instant.now(), "A new replica replaces " + victim);
       report.started(Member.of(victim, victim), cluster.start(victim).pid());
@@ -189,7 +199,9 @@ public final class DemoSubcommand extends Subcommand {
       report.elected(cluster.running(), awaitLeaders());
     }
 
-    /** Kills the member that leads the most groups, and waits until each has a leader again. */
+    /**
+     * Kills the member that leads the most groups, and waits until every group has a leader again.
+     */
     private List<Failover> killLeader(String title) throws IOException, InterruptedException {
       List<Tenure> leaders = awaitLeaders();
       Map<String, List<Tenure>> ledBy =
@@ -197,14 +209,14 @@ public final class DemoSubcommand extends Subcommand {
               .collect(Collectors.groupingBy(Tenure::leader, TreeMap::new, Collectors.toList()));
       List<Tenure> led = Collections.max(ledBy.values(), Comparator.comparingInt(List::size));
       String victim = led.getFirst().leader();
-      // Printing takes time, which must not count as a part of the failover.
+      // Print pending output now, so that printing is not measured as part of the failover.
       report.end();
       String subject =
           leaders.size() == 1 ? "term " + led.getFirst().term() : led.size() + " groups";
       Instant killedAt = Instant.now();
       report.begin(killedAt, title + ": " + victim + ", the leader of " + subject);
       cluster.kill(victim);
-      // The victim's last events are read only now, and may show a later term.
+      // The killed member's last events have only now been read, and may contain a later term.
       List<Tenure> lost =
           led.stream()
               .map(known -> cluster.history(known.group()).lastTenureOf(victim).orElse(known))
@@ -223,7 +235,7 @@ public final class DemoSubcommand extends Subcommand {
       return await(() -> true);
     }
 
-    /** Waits until each group has a leader, and a further condition holds. */
+    /** Waits until every group has a leader and the condition {@code also} is true. */
     private List<Tenure> await(BooleanSupplier also) throws IOException, InterruptedException {
       int groups = cluster.histories().size();
       Duration timeout = ELECTION_WAIT.plus(WAIT_PER_GROUP.multipliedBy(groups));

@@ -16,8 +16,8 @@ import java.util.List;
 /**
  * The result of the demo.
  *
- * @param kills one for each group that a killed member led
- * @param lost the number of leaderships that have ended, by a kill or not
+ * @param kills one entry for each group that a killed member led
+ * @param lost the number of leaderships that have ended, whether by a kill or for another reason
  */
 record DemoSummary(List<Kill> kills, int lost) {
 
@@ -58,7 +58,10 @@ record DemoSummary(List<Kill> kills, int lost) {
     return json.put("good", failover.isGood()).put("refusedMeansDead", kill.mode() == Mode.FAST);
   }
 
-  /** With several groups, a table of all failovers would be too long. */
+  /**
+   * Returns the summary as text. With several groups, the table of individual failovers is omitted
+   * because it would be too long.
+   */
   String toText(boolean several) {
     List<String> lines = new ArrayList<>();
     if (!kills.isEmpty()) {
@@ -86,7 +89,10 @@ record DemoSummary(List<Kill> kills, int lost) {
     return table.toString();
   }
 
-  /** The address of a replica leaves no room for its long term. */
+  /**
+   * Describes a leader and its term. For a replica the term is omitted, because its address and its
+   * long term do not both fit into the column.
+   */
   private static String describe(Tenure tenure) {
     return tenure.leader() + (tenure.leader().contains(":") ? "" : ", term " + tenure.term());
   }
@@ -103,7 +109,10 @@ record DemoSummary(List<Kill> kills, int lost) {
     return table.toString();
   }
 
-  /** The times without a leader. Of an even number, the median is the mean of the middle two. */
+  /**
+   * Describes the median and maximum time without a leader. For an even number of failovers, the
+   * median is the mean of the two middle values.
+   */
   static String spread(List<Failover> failovers) {
     List<Duration> sorted =
         failovers.stream()

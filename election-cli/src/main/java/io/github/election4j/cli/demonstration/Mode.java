@@ -6,7 +6,7 @@ package io.github.election4j.cli.demonstration;
 
 import io.github.election4j.cli.cluster.LocalCluster;
 
-/** How the members of one cluster of the demo learn that their leader is dead. */
+/** How the members of a demo cluster detect that their leader has died. */
 enum Mode {
   DEFAULT(
       LocalCluster.GROUP,
@@ -14,7 +14,10 @@ enum Mode {
       "The new leader waits until the old lease has expired. The default lease is one second,"
           + " so that a short pause of the leader does not interrupt its work."),
 
-  /** Safe here: on loopback only the kernel refuses connections, and members run no programs. */
+  /**
+   * Treats a refused connection as proof that the leader has died. This is safe in the demo,
+   * because on loopback only the kernel refuses connections, and the members run no programs.
+   */
   FAST(
       "fast",
       "Fast failover (--refused-means-dead)",

@@ -18,7 +18,7 @@ final class Canvas {
     return text.length() * GLYPH_WIDTH * size;
   }
 
-  /** Shortens a text to a width, with a mark at the cut. */
+  /** Truncates a string with an ellipsis if it does not fit the given width. */
   static String fit(String text, double width, int size) {
     int maxLength = (int) (width / (GLYPH_WIDTH * size));
     if (text.length() <= maxLength) {

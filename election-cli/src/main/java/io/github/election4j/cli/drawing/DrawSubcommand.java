@@ -23,10 +23,13 @@ import java.util.Optional;
 
 public final class DrawSubcommand extends Subcommand {
 
-  /** Enough of a log to recognize its encoding. */
+  /** The number of bytes at the start of a log that are used to detect its encoding. */
   private static final int HEAD_BYTES = 256;
 
-  /** A log file with no event. {@code fault} says why its first line, if any, is not an event. */
+  /**
+   * A log file that contains no event. {@code fault} is the reason why its first non-blank line, if
+   * any, is not an event.
+   */
   private record Eventless(String name, Optional<String> fault) {
 
     void printFault(Terminal terminal) {
@@ -94,7 +97,7 @@ public final class DrawSubcommand extends Subcommand {
         throw new UsageException(
             "'%s' is not a valid path; expected %s".formatted(file, noPath.getMessage()));
       } catch (IOException failed) {
-        // The system's message does not name the directory.
+        // For a directory, the operating system's error message does not include the path.
         throw Files.isDirectory(Path.of(file))
             ? new IOException(file + " is a directory; expected a file", failed)
             : failed;
@@ -104,7 +107,8 @@ public final class DrawSubcommand extends Subcommand {
   }
 
   /**
-   * Returns nothing if the log has an event. Throws if its encoding is the reason that it has none.
+   * Reads a log into the picture. Returns empty if the log contains an event, and otherwise a
+   * description of the log. Throws if no event was found because of the log's encoding.
    */
   private static Optional<Eventless> readEvents(String name, InputStream in, Picture picture)
       throws IOException {
@@ -115,7 +119,8 @@ public final class DrawSubcommand extends Subcommand {
     if (picture.events() > before) {
       return Optional.empty();
     }
-    // Latin-1 hides no event. UTF-16, UTF-32 and compressed files do, and have zero bytes.
+    // Events are still found in Latin-1, but not in UTF-16, UTF-32 or compressed files, all of
+    // which contain zero bytes.
     if (new String(head, StandardCharsets.ISO_8859_1).indexOf(0) >= 0) {
       try {
         PropertyValues.text(head);

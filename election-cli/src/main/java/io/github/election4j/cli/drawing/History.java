@@ -30,7 +30,7 @@ record History(
     List<Arrow> arrows,
     List<Scene> scenes) {
 
-  /** An element with an end, and optionally an earlier start. */
+  /** An element of the timeline: an interval, or by default a single point in time. */
   interface Timed {
 
     long to();
@@ -44,10 +44,15 @@ record History(
 
   record Stretch(long from, long to, Look look) implements Timed {}
 
-  /** An event, and whether the member's process has ended with it. */
+  /**
+   * The mark for an event. {@code processEnded} is true if the event ended the member's process.
+   */
   record Mark(long to, String text, boolean processEnded) implements Timed {}
 
-  /** A time in which a leader was active. Its lease has certainly ended at {@code leaseOver}. */
+  /**
+   * A period in which a leader was active. Its lease has expired by {@code leaseOver} at the
+   * latest.
+   */
   record Tenure(String leader, long term, long from, long to, OptionalLong lease, long leaseOver)
       implements Timed {}
 
@@ -59,10 +64,16 @@ record History(
   record Arrow(boolean vote, String giver, String receiver, long requested, long to, String text)
       implements Timed {}
 
-  /** A part of the history with its first event at {@code first}. */
+  /**
+   * A section of the history that has its own drawing. {@code first} is the time of its first
+   * event.
+   */
   record Scene(long from, long to, long first, String title) {}
 
-  /** The appearance of a stretch in a lane. Its name is also its class in the style sheet. */
+  /**
+   * The appearance of a {@link Stretch}. The constant's name, in lower case with hyphens, is also
+   * its CSS class.
+   */
   enum Look {
     FOLLOWER("follower"),
     PRE_CANDIDATE("pre-candidate"),
@@ -117,10 +128,10 @@ record History(
     /** A new scene begins after this many microseconds without an event. */
     private static final long SCENE_GAP_MICROS = 500_000;
 
-    /** The same while nobody leads. */
+    /** Replaces {@link #SCENE_GAP_MICROS} while there is no active leader. */
     private static final long LEADERLESS_SCENE_GAP_MICROS = 5_000_000;
 
-    /** More events in one drawing could not be distinguished. */
+    /** The most events in one scene. More events could not be told apart in a drawing. */
     private static final int MAX_SCENE_EVENTS = 60;
 
     private static final long MIN_MARGIN_MICROS = 4_000;
@@ -132,10 +143,13 @@ record History(
     private final List<Arrow> arrows = new ArrayList<>();
     private final List<Scene> scenes = new ArrayList<>();
 
-    /** The currently active leaders; the end of their tenure is still open. */
+    /** The tenures of the currently active leaders, whose end times are not yet known. */
     private final Map<String, Tenure> active = new TreeMap<>();
 
-    /** The members that campaign beside an active leader, and since when. */
+    /**
+     * The time at which each campaigning member began its campaign. Cleared when a leader becomes
+     * active.
+     */
     private final Map<String, Long> campaigningSince = new HashMap<>();
 
     private Optional<Long> begin = Optional.empty();
@@ -198,7 +212,7 @@ record History(
         case ROLE_CHANGED -> takeVotes(at, line, lane);
         case LEADER_ELECTED -> takePromise(at, line);
         default -> {
-          // The mark shows it already.
+          // Other events need only the mark that is added below.
         }
       }
       String role = line.role();
@@ -230,7 +244,10 @@ record History(
       active.put(line.member(), new Tenure(line.member(), line.term(), at, at, lease(line), at));
     }
 
-    /** Ends a tenure without a last event when the others began to campaign, or now. */
+    /**
+     * Ends a tenure whose end the leader did not report. The assumed end is the time at which
+     * another member began to campaign, or {@code now} if there was no campaign.
+     */
     private void endUnreported(String leader, long now) {
       long firstCampaign =
           campaigningSince.values().stream().mapToLong(Long::longValue).min().orElse(now);
@@ -248,7 +265,10 @@ record History(
       }
     }
 
-    /** The lease in a log may be missing or invalid. */
+    /**
+     * Returns the event's lease in microseconds, or empty if the value in the log is missing or
+     * invalid.
+     */
     private static OptionalLong lease(EventLine line) {
       String text = line.details().getOrDefault("lease", "");
       int unitMicros = text.endsWith("ms") ? 1_000 : 1_000_000;
@@ -270,7 +290,10 @@ record History(
       }
     }
 
-    /** A voter's first promise to a leader answers the first heartbeat that it receives. */
+    /**
+     * Adds an arrow for a voter's first promise to a leader, which the voter gives in response to
+     * the first heartbeat from that leader.
+     */
     private void takePromise(long at, EventLine line) {
       String member = line.member();
       String leader = line.leader().orElse(member);
@@ -354,7 +377,10 @@ record History(
     private long lastEvent;
     private boolean gone;
 
-    /** The end of an earlier process without a last event is unknown. */
+    /**
+     * Records the start of a process. If the previous process did not report its end, the time
+     * since its last event is drawn as "no events".
+     */
     void start(long at) {
       if (!look.equals(Optional.of(Look.SILENT))) {
         markNoEvents(lastEvent);
@@ -363,7 +389,10 @@ record History(
       gone = false;
     }
 
-    /** Ignores an event after the end of the process, because it was only delivered late. */
+    /**
+     * Changes the appearance of the lane. An event after the end of the process does not change it,
+     * because that event was only delivered late.
+     */
     void become(Look next, long at) {
       lastEvent = at;
       if (!gone && !look.equals(Optional.of(next))) {
@@ -385,7 +414,10 @@ record History(
       gone = true;
     }
 
-    /** When the member started to request votes; now if it does not. */
+    /**
+     * Returns the time at which the member became a candidate, or {@code now} if it is not a
+     * candidate.
+     */
     long candidateSince(long now) {
       return look.equals(Optional.of(Look.CANDIDATE)) ? since : now;
     }

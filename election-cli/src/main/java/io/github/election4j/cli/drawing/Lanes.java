@@ -11,12 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Chooses the groups that are drawn: the first ones that fit with all their members. A group
- * without some of its members would show no leader at times when it had one. Not thread-safe.
+ * Chooses the groups that are drawn: the first groups for which every member can get a lane. If a
+ * group were drawn without some of its members, it would appear leaderless at times when it had a
+ * leader. Not thread-safe.
  */
 final class Lanes {
 
-  /** More lanes than a cluster has voters, and too many to read. */
+  /**
+   * The most lanes on a page. A typical cluster has far fewer voters, and more lanes would be
+   * unreadable.
+   */
   static final int MAX_LANES = 64;
 
   private final LinkedHashMap<String, Set<String>> drawn = new LinkedHashMap<>();
@@ -24,10 +28,10 @@ final class Lanes {
   private int count;
 
   /**
-   * Gives a member a lane, if need be by leaving out the group that came last. A sole group keeps
-   * its first members.
+   * Assigns a lane to a member. If the lanes are exhausted, the most recently added group is left
+   * out. If there is only one group, that group keeps its first {@link #MAX_LANES} members instead.
    *
-   * @return the group that has lost its lanes, which may be the given one
+   * @return the group that this call has left out, which may be {@code group} itself
    */
   Optional<String> add(String group, String member) {
     if (!drawn.containsKey(group) && !leftOut.isEmpty()) {

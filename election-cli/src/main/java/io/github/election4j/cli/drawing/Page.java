@@ -11,10 +11,16 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A page with scenes for wide and for narrow screens, or one drawing to embed in other pages. */
+/**
+ * Writes an HTML page with scenes for wide and narrow screens, or a single SVG drawing that can be
+ * embedded in other pages.
+ */
 final class Page {
 
-  /** The browser runs no script and makes no request, whatever a log contains. */
+  /**
+   * The start of the page. Its security policy keeps the browser from running scripts or making
+   * requests, whatever a log contains.
+   */
   private static final String HEAD =
       """
       <!DOCTYPE html>

@@ -28,13 +28,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Takes event lines in any order, and writes a page or a drawing. Not thread-safe. */
+/**
+ * Collects event lines in any order, and writes an HTML page or an SVG drawing. Not thread-safe.
+ */
 public final class Picture {
 
-  /** A browser can still display a page with this many entries. */
+  /** The most entries that are drawn. A browser can still display a page of this size. */
   static final int MAX_ENTRIES = 5_000;
 
-  /** Members write only shorter lines. */
+  /** Longer lines are skipped, because members never write lines of this length. */
   private static final int MAX_LINE_BYTES = 65_536;
 
   private static final int MAX_DETAIL_LENGTH = 400;
@@ -47,7 +49,10 @@ public final class Picture {
 
   private final Lanes lanes = new Lanes();
 
-  /** A set, because logs may overlap, and an event that is taken twice changes the drawing. */
+  /**
+   * The entries to draw. This is a set, because logs may overlap and a duplicate event would change
+   * the drawing.
+   */
   private final Set<Entry> entries = new LinkedHashSet<>();
 
   private long repeated;
@@ -59,7 +64,9 @@ public final class Picture {
   /** The time of the newest entry that {@link #keepNewest} has dropped. */
   private Instant cut = Instant.MIN;
 
-  /** An entry about a group, by the clock of its writer. */
+  /**
+   * An entry in the history of a group. Its time comes from the clock of the process that wrote it.
+   */
   sealed interface Entry {
 
     Instant at();
@@ -69,15 +76,16 @@ public final class Picture {
 
   record MemberEvent(Instant at, String group, EventLine line) implements Entry {}
 
-  /** A member's process was killed, so it could not report its end. */
+  /** Records that a member's process was killed, which the member could not report itself. */
   record Killed(Instant at, String group, String member) implements Entry {}
 
   record Act(Instant at, String group, String title) implements Entry {}
 
   /**
-   * Reads lines of {@code run --json} and {@code demo --json}, and counts other lines.
+   * Reads lines of {@code run --json} and {@code demo --json}, and counts all other lines.
    *
-   * @return the number of the first line that is no event, with the reason
+   * @return a message with the number of the first line that is not an event, and the reason; empty
+   *     if there is no such line
    */
   Optional<String> read(InputStream in) throws IOException {
     InputStream buffered = new BufferedInputStream(in);
@@ -106,7 +114,10 @@ public final class Picture {
     return firstFault;
   }
 
-  /** A reason quotes its line, which may be long and have control characters. */
+  /**
+   * Shortens and sanitizes an error message, because the message quotes an input line that may be
+   * long or contain control characters.
+   */
   private static String excerpt(String reason) {
     return PlainText.line(
         reason.length() <= MAX_REASON_LENGTH
@@ -114,12 +125,14 @@ public final class Picture {
             : reason.substring(0, MAX_REASON_LENGTH) + "...");
   }
 
-  /** Takes a line. What a logging system has put around the event is skipped. */
+  /**
+   * Adds the event in a line. Any text that a logging system has put around the event is skipped.
+   */
   public void takeLine(String line) {
     tryLine(line);
   }
 
-  /** Returns the reason if the line is no event. */
+  /** Adds the event in a line, or returns the reason why the line is not an event. */
   private Optional<String> tryLine(String line) {
     if (line.isEmpty()) {
       return Optional.empty();
@@ -129,7 +142,7 @@ public final class Picture {
       if (event.contains("\"event\":\"demo-")) {
         takeFromDemo(event);
       } else if (!event.contains("\"event\":\"command-") || !event.contains("\"member\":\"")) {
-        // Otherwise the line repeats the event beside it under its former name.
+        // The skipped "command-" lines only repeat the adjacent event under its former name.
         take(EventLine.fromJson(event));
       }
       return Optional.empty();
@@ -143,17 +156,21 @@ public final class Picture {
     return Optional.of(reason);
   }
 
-  /** CRI and syslog put text before an event. Docker and journalctl put it into a JSON string. */
+  /**
+   * Extracts the event from a log line. CRI and syslog put a prefix before the event, and Docker
+   * and journalctl wrap the event in a JSON string.
+   */
   private static String unwrap(String line) {
     int escaped = line.contains(BEGIN) ? -1 : line.indexOf(ESCAPED_BEGIN);
     String text = escaped < 0 ? line : Json.readString('"' + line.substring(escaped));
     int begin = Math.max(0, text.indexOf(BEGIN));
     int end = text.lastIndexOf('}') + 1;
-    // Another event after this one must not be dropped without being counted.
+    // If a second event follows on the same line, keep it, so that the line is counted as invalid
+    // instead of losing that event silently.
     return text.substring(begin, end > begin && text.indexOf('{', end) < 0 ? end : text.length());
   }
 
-  /** A line in the right format may still have invalid values. */
+  /** Validates and adds an event. A well-formed line may still contain invalid values. */
   private void take(EventLine line) {
     String group = name(line.group());
     String member = name(line.member());
@@ -182,7 +199,7 @@ public final class Picture {
 
   private void takeFromDemo(String line) {
     if (line.contains("\"event\":\"demo-finished\"")) {
-      // The only line with nested JSON.
+      // This is the only line with nested JSON, which Json.readFlat cannot parse.
       if (!line.startsWith(BEGIN) || !line.endsWith("}")) {
         throw new IllegalArgumentException("expected an object");
       }
@@ -198,7 +215,7 @@ public final class Picture {
               new Killed(
                   at, group, name(values.getOrDefault("member", values.getOrDefault("node", "")))));
       default -> {
-        // The members' own lines contain the same.
+        // The other demo lines repeat information from the members' own events.
       }
     }
   }
@@ -215,7 +232,8 @@ public final class Picture {
     if (lanes.isLeftOut(entry.group())) {
       return;
     }
-    // Leaving out a group makes room, but the other members' entries of this time are gone.
+    // Leaving out a group may have freed space, but the other members' entries from before the cut
+    // have already been dropped.
     if (entry.at().isBefore(cut)) {
       tooMany++;
       return;
@@ -226,7 +244,10 @@ public final class Picture {
     }
   }
 
-  /** Newest by time, because the files of several members are read one after the other. */
+  /**
+   * Keeps only the newest {@link #MAX_ENTRIES} entries. They are chosen by timestamp, not by input
+   * order, because the members' files are read one after another.
+   */
   private void keepNewest() {
     List<Entry> sorted = entries.stream().sorted(Comparator.comparing(Entry::at)).toList();
     int dropped = Math.max(0, sorted.size() - MAX_ENTRIES);

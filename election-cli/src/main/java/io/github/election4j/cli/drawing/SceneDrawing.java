@@ -6,7 +6,7 @@ package io.github.election4j.cli.drawing;
 
 import java.util.List;
 
-/** Draws one scene: a lane for each member, votes and promises. */
+/** Draws one scene, with a lane for each member and arrows for votes and promises. */
 final class SceneDrawing {
 
   static final int WIDE = 1_200;
@@ -20,7 +20,7 @@ final class SceneDrawing {
   private static final double TOP = 2 * SCALE_HEIGHT;
   private static final long[] STEPS = {1, 2, 5};
 
-  /** How far a label may move to the side. */
+  /** How far a label may be shifted horizontally from its preferred position. */
   private static final double SHIFT = 60;
 
   private final History history;
@@ -69,7 +69,7 @@ final class SceneDrawing {
     return TOP + members.indexOf(member) * LANE_HEIGHT + 12;
   }
 
-  /** The position of a time; times outside of the scene are at its edge. */
+  /** Returns the x coordinate of a time. Times outside the scene are clamped to its edges. */
   private double x(long at) {
     double part = (double) (at - scene.from()) / (scene.to() - scene.from());
     return gutter + Math.clamp(part, 0.0, 1.0) * (right - gutter);
@@ -146,7 +146,10 @@ final class SceneDrawing {
     }
   }
 
-  /** Draws the lease: full while heartbeats renew it, then falling to zero. */
+  /**
+   * Draws a lease as a bar while heartbeats renew it, followed by a triangle for the time in which
+   * it runs out.
+   */
   private void drawLease(History.Tenure tenure, double top) {
     if (tenure.lease().isEmpty()) {
       return;
@@ -174,7 +177,10 @@ final class SceneDrawing {
       free = left;
     }
 
-    /** Draws the first text that fits at a position, or slightly beside it. */
+    /**
+     * Draws the first of {@code texts} that fits when centered at {@code middle}, or at most {@code
+     * shift} away from there.
+     */
     void put(double middle, double shift, String... texts) {
       for (String text : texts) {
         double width = Canvas.widthOf(text, SMALL);
