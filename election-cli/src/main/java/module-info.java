@@ -4,8 +4,8 @@
  */
 
 /**
- * The command {@code election}. The engine, {@code io.github.election4j.core}, is found as a
- * service: an image names it among its modules.
+ * The {@code election} command. The engine, {@code io.github.election4j.core}, is loaded as a
+ * service, so a runtime image must list that module explicitly.
  */
 module io.github.election4j.cli {
   requires io.github.election4j;

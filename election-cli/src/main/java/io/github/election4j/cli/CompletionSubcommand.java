@@ -95,7 +95,7 @@ final class CompletionSubcommand extends Subcommand {
         .replace("OPTIONS", options);
   }
 
-  /** For fish 3 or newer. */
+  /** Returns the completion script for fish 3 or newer. */
   private static String fish(List<Subcommand> subcommands) {
     StringBuilder text = new StringBuilder();
     text.append("# Completes the command election: election completion fish | source\n");

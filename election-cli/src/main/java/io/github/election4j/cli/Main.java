@@ -38,7 +38,10 @@ public final class Main {
         new CompletionSubcommand());
   }
 
-  /** What the first word can select: a probe runs often, so it loads only its own subcommand. */
+  /**
+   * Returns the subcommands that the first argument can select. Probes run often, so the frequently
+   * used subcommands are created without loading the others.
+   */
   private static List<Subcommand> subcommands(String word) {
     return switch (word) {
       case "--version" -> List.of();
@@ -51,7 +54,7 @@ public final class Main {
 
   public static void main(String[] words) throws InterruptedException {
     Terminal terminal = Terminal.ofProcess();
-    // Loggers and the JDK write there from threads that must not wait for a reader.
+    // Loggers and the JDK write to System.err from threads that must not block on a full pipe.
     System.setErr(terminal.messageStream());
     List<Subcommand> subcommands = subcommands(words.length == 0 ? "" : words[0]);
     System.exit(new CommandLine(subcommands, terminal, System.getenv()).run(List.of(words)));

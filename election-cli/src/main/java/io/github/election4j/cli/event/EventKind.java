@@ -8,7 +8,9 @@ import io.github.election4j.cli.console.Values;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The kinds of event lines. Scripts depend on their names, which never change. */
+/**
+ * The kinds of event lines. Scripts depend on the printed names, so these names must not change.
+ */
 public enum EventKind {
   STARTED,
   ROLE_CHANGED,
@@ -30,7 +32,10 @@ public enum EventKind {
     return word;
   }
 
-  /** The former name of the event, for programs that look for it. */
+  /**
+   * Returns the former name of the event, if any, which is still printed for programs that match on
+   * it.
+   */
   Optional<String> formerWord() {
     return word.startsWith("program-")
         ? Optional.of(word.replace("program-", "command-"))

@@ -35,13 +35,16 @@ public record EventLine(
     return new EventLine(at, member, group, kind, term, leader, role, others);
   }
 
-  /** What stands in place of this event and of others that were left out. */
+  /** Returns the event that replaces {@code count} dropped events, starting with this event. */
   public EventLine leftOut(long count) {
     Map<String, String> details = Map.of("count", Long.toString(count));
     return new EventLine(at, member, group, EventKind.EVENTS_LEFT_OUT, term, leader, role, details);
   }
 
-  /** With former names, too: {@code node}, and for some kinds a second line. */
+  /**
+   * Returns the event as JSON. For compatibility, {@code member} is repeated under its former name
+   * {@code node}, and a renamed event is repeated on a second line under its former name.
+   */
   public String toJson() {
     String line = toJson(kind.word());
     return kind.formerWord().map(word -> line + "\n" + toJson(word)).orElse(line);
@@ -78,7 +81,7 @@ public record EventLine(
     long term = number("term", take(values, "term", line));
     Optional<String> leader = Optional.ofNullable(values.remove("leader"));
     String role = take(values, "role", line);
-    // These details are written as numbers again, so other values are refused.
+    // toJson writes these details as numbers, so reject any value that is not a number.
     values.replaceAll(
         (name, value) -> NUMBERS.contains(name) ? Long.toString(number(name, value)) : value);
     return new EventLine(at, member, group, kind, term, leader, role, values);

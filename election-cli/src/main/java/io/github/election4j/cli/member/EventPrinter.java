@@ -31,7 +31,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/** Writes each event of a member as one line. Any thread may call, and none waits for a reader. */
+/**
+ * Writes each event of a member as one line. Thread-safe, and printing never blocks on a slow
+ * reader.
+ */
 final class EventPrinter implements ElectionListener {
 
   private final String group;
@@ -41,11 +44,12 @@ final class EventPrinter implements ElectionListener {
   private volatile Supplier<Timing> inForce;
   private final CompletableFuture<Optional<String>> stopped = new CompletableFuture<>();
 
-  /** Guards what follows, and the order of the lines. */
+  /** Guards the fields below, and keeps the lines in order. */
   private final ReentrantLock lock = new ReentrantLock();
 
   /**
-   * A replica's id is known only when its start returns, so events are held. It may change later.
+   * Supplies the member's id. A replica's id is known only after its start has returned, so earlier
+   * events are kept in {@code held}. The id may also change later.
    */
   private Optional<Supplier<String>> member = Optional.empty();
 
@@ -53,7 +57,10 @@ final class EventPrinter implements ElectionListener {
   private Role role = Role.FOLLOWER;
   private Optional<String> leader = Optional.empty();
 
-  /** A line of text has the suffix after the member's id. Without a suffix, lines are JSON. */
+  /**
+   * Creates a printer. If {@code suffix} is present, events are printed as text, with the suffix
+   * after the member's id. Otherwise they are printed as JSON.
+   */
   EventPrinter(String group, Optional<String> suffix, LineQueue lines, ElectionSettings settings) {
     this.group = group;
     this.suffix = suffix;
@@ -73,12 +80,18 @@ final class EventPrinter implements ElectionListener {
     }
   }
 
-  /** Until this is called, lines have the lease of the configured times. */
+  /**
+   * Sets the source of the member's current timing. Until this method is called, event lines report
+   * the configured lease.
+   */
   void useTimingOf(Supplier<Timing> member) {
     inForce = member;
   }
 
-  /** The lease in force. A leader that acts at once after the election has no exclusive lease. */
+  /**
+   * Returns the current lease duration, or empty if a leader becomes active immediately after its
+   * election and therefore has no exclusive lease.
+   */
   private Optional<Duration> lease() {
     double stretch =
         (double) inForce.get().minElectionTimeout().toNanos()
@@ -106,8 +119,9 @@ final class EventPrinter implements ElectionListener {
   }
 
   /**
-   * Whether the library logs the event as a warning. Text output leaves these to the log, which has
-   * one line for all groups; an event line would repeat it for each.
+   * Returns whether the library logs the event as a warning. Text output omits such events, because
+   * the log has a single line for all groups, whereas an event line would be repeated for each
+   * group.
    */
   private static boolean isLogged(ElectionEvent event) {
     return event instanceof ElectionEvent.Warning || event instanceof ElectionEvent.TaskOverrun;
@@ -176,7 +190,10 @@ final class EventPrinter implements ElectionListener {
     }
   }
 
-  /** Completes when the last event is queued, with the failure of the member, if it failed. */
+  /**
+   * Returns a future that completes when the member's last event has been queued. Its value
+   * describes the failure if the member has failed.
+   */
   CompletableFuture<Optional<String>> stopped() {
     return stopped;
   }
@@ -185,7 +202,10 @@ final class EventPrinter implements ElectionListener {
     return lines.awaitWritten(timeout);
   }
 
-  /** The details are names, each with a value, which may be missing. */
+  /**
+   * Prints an event. {@code details} holds alternating names and values. A detail whose value is an
+   * empty {@code Optional} is omitted.
+   */
   private void print(Instant at, EventKind kind, long term, Object... details) {
     Map<String, String> given = new HashMap<>();
     for (int index = 0; index < details.length; index += 2) {

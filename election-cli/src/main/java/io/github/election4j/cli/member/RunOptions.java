@@ -52,12 +52,17 @@ public final class RunOptions {
 
   private static final Duration DEFAULT_GRACE = Duration.ofSeconds(5);
 
-  /** Bounded, because the library limits the timeouts that are computed from it. */
+  /**
+   * Parses {@code --grace}. The value has an upper bound, because the library limits the timeouts
+   * that are derived from it.
+   */
   private static final Function<String, Duration> GRACE =
       PropertyValues.duration(
           Duration.ofNanos(1), Duration.ofMinutes(15), "1us to 15m, such as 5s");
 
-  /** From SIGKILL until the supervisor has reported the end of all processes. */
+  /**
+   * The time allowed from SIGKILL until the supervisor has reported that all processes have exited.
+   */
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(1);
 
   private RunOptions() {}
@@ -98,7 +103,10 @@ public final class RunOptions {
         .add("stop-on-eof | shut down, as on SIGTERM, when standard input is closed");
   }
 
-  /** Describes the member for each group. With faults, the result serves only to find others. */
+  /**
+   * Returns a configured builder for each group. If the arguments contain errors, the builders are
+   * useful only for finding further errors.
+   */
   static Map<String, ElectionBuilder> describe(Arguments arguments) {
     List<String> groups =
         arguments.attempt(() -> ClusterOptions.groups(arguments)).orElse(List.of("default"));
@@ -117,12 +125,12 @@ public final class RunOptions {
       ElectionBuilder builder = ElectionProperties.builder(properties, rank);
       staleness.ifPresent(builder::replicaStaleness);
       if (lacksState(arguments)) {
-        // The fault of --state is reported already, and the builder would report it again.
+        // The error in --state is already recorded. This keeps the builder from reporting it again.
         builder.volatileVotes();
       }
       members.put(group, builder.group(group).transport(port));
       if (arguments.hasFaults()) {
-        // Each further group would find the same faults.
+        // The remaining groups would produce the same errors.
         break;
       }
     }
@@ -133,8 +141,9 @@ public final class RunOptions {
   }
 
   /**
-   * The library must allow for cache properties that were set too late. Nothing sets them in this
-   * JVM after its start, so the stated cache is the one in force.
+   * Returns the default staleness for a replica list that is a DNS name. The library's own default
+   * must allow for DNS cache properties that were set too late to take effect. The command never
+   * sets those properties after the JVM has started, so it can rely on their values.
    */
   private static Optional<Duration> defaultStaleness(Arguments arguments) {
     if (arguments.has("replica-staleness") || !hasNameThatLags(arguments)) {
@@ -143,7 +152,7 @@ public final class RunOptions {
     return AddressCache.ofThisJvm()
         .stated()
         .map(AddressCache.NAME_SERVICE_LAG::plus)
-        // The builder refuses a longer one, and its own default is not shorter.
+        // The builder rejects a longer staleness, and the builder's own default is not shorter.
         .filter(staleness -> staleness.toNanos() <= WireLimits.MAX_PROMISE_NANOS);
   }
 
@@ -162,8 +171,9 @@ public final class RunOptions {
   }
 
   /**
-   * Previews 1 and 2 used some values that are now refused as literal paths. The votes may
-   * therefore be in such a directory, and the corrected path would lack them.
+   * Adds an error if the rejected value of {@code --state} is an existing directory. Previews 1 and
+   * 2 treated some values that are now rejected as literal paths. Such a directory may therefore
+   * hold the member's votes, which would be missing at the corrected path.
    */
   private static void nameExistingState(Arguments arguments) {
     for (String value : arguments.values("state")) {
@@ -176,7 +186,10 @@ public final class RunOptions {
     }
   }
 
-  /** The program to run while the member leads. Faults are collected in the arguments. */
+  /**
+   * Returns the plan for the program that runs while the member leads, if a program is given.
+   * Errors are collected in {@code arguments}.
+   */
   static Optional<LeaderProgram.Plan> program(
       Arguments arguments, Collection<ElectionBuilder> members) {
     if (arguments.program().isEmpty()) {
@@ -190,7 +203,7 @@ public final class RunOptions {
       return Optional.empty();
     }
     for (String word : arguments.program()) {
-      // Java replaces unreadable characters by this one, so a different program would run.
+      // Java replaces undecodable characters with U+FFFD, so a different command would be run.
       if (word.indexOf('\uFFFD') >= 0) {
         arguments.addFault(
             "the program's argument '%s' cannot be decoded in this locale; use UTF-8 arguments and a UTF-8 locale, such as LC_ALL=C.UTF-8"
@@ -216,7 +229,10 @@ public final class RunOptions {
             arguments.program(), grace, arguments.has("restart"), arguments.has("replicas")));
   }
 
-  /** Starts nothing. The builder checks the member before it calls the engine. */
+  /**
+   * An engine that starts nothing. It is used to validate the options, because the builder
+   * validates its settings before it calls the engine.
+   */
   private static final class NoEngine implements ElectionEngine {
 
     private String address = "";
@@ -242,7 +258,10 @@ public final class RunOptions {
     }
   }
 
-  /** Lists each option with its value and source, after the checks of a start. Starts nothing. */
+  /**
+   * Validates the options as a start would, and returns a table with the value and source of each
+   * option. Does not start a member.
+   */
   static String check(Arguments arguments, Map<String, ElectionBuilder> members)
       throws UsageException {
     ElectionBuilder builder = members.values().iterator().next();
@@ -252,9 +271,9 @@ public final class RunOptions {
     } catch (ConfigurationException refused) {
       throw toUsageException(refused, arguments);
     } catch (ElectionException notStarted) {
-      // Expected from this engine.
+      // NoEngine always throws this exception after the validation has passed.
     }
-    // A value with a fault may be no valid path.
+    // Report errors now, because the table below may fail on a value that is not a valid path.
     arguments.refuseFaults();
     Map<String, String> inForce = valuesInForce(arguments, members.size(), builder, engine);
     Table table = new Table();
@@ -288,14 +307,17 @@ public final class RunOptions {
     return "%s of %s can be started with:\n%s".formatted(who, of, table);
   }
 
-  /** The builder raises a staleness that is below the JVM's address cache. */
+  /**
+   * Returns whether the builder has raised the given staleness, which it does if the staleness is
+   * shorter than the JVM caches DNS results.
+   */
   private static boolean isRaised(Arguments arguments, NoEngine engine) throws UsageException {
     return !arguments
         .optional("replica-staleness", SettingValues::durationOrZero)
         .equals(engine.replicas.map(ReplicaList::staleness));
   }
 
-  /** The values that apply to options which are not given, by the option's name. */
+  /** Returns the effective values, by option name, to display for options that are not set. */
   private static Map<String, String> valuesInForce(
       Arguments arguments, int groups, ElectionBuilder builder, NoEngine engine) {
     Map<String, String> values = new HashMap<>();
@@ -331,7 +353,9 @@ public final class RunOptions {
     return new UsageException(faults);
   }
 
-  /** Where the value of a key comes from; empty if the command has no option for it. */
+  /**
+   * Returns the source of a setting's value, or empty if the command has no option for the setting.
+   */
   private static Optional<Arguments.Source> source(String key, Arguments arguments) {
     String option =
         switch (key) {

@@ -71,7 +71,8 @@ public final class RunSubcommand extends Subcommand {
       arguments.refuseFaults();
       terminal.print(found.orElseThrow());
       if (members.size() > 1) {
-        // The header of a file counts as a group, and only its name shows that.
+        // List the names: a header line in a groups file is read as a group, and only its name
+        // reveals the mistake.
         terminal.print(
             "It would run %s.".formatted(GroupNames.some(List.copyOf(members.keySet()))));
       }
@@ -107,19 +108,22 @@ public final class RunSubcommand extends Subcommand {
     return new MemberRun(members, printers, terminal, program, arguments).run();
   }
 
-  /** The pipe closes when the parent process dies, for any reason. */
+  /**
+   * Exits when standard input is closed. If standard input is a pipe from the parent process, this
+   * happens whenever the parent dies.
+   */
   private static void exitOnEndOfInput() {
     try {
       System.in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException unreadable) {
-      // The same as the end of the input.
+      // A read error is treated as the end of the input.
     }
     System.exit(EXIT_DONE);
   }
 
   /**
-   * One member from its start to the end of the process. On a signal, a shutdown hook closes the
-   * member and halts the process, because the exit status would else be that of the signal.
+   * Runs one member from its start until the process exits. On a signal, a shutdown hook closes the
+   * member and halts the JVM, because the exit status would otherwise be determined by the signal.
    */
   private record MemberRun(
       Map<String, ElectionBuilder> members,
@@ -130,12 +134,18 @@ public final class RunSubcommand extends Subcommand {
 
     private static final long LAST_EVENT_SECONDS = 2;
 
-    /** How long a signal waits for a member that is still starting. Its disk may hang. */
+    /**
+     * How long the shutdown hook waits for a member that is still starting, for example because its
+     * disk hangs.
+     */
     private static final long START_SECONDS = 5;
 
     private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Runs the member to its end. Does not return after a signal to end the process. */
+    /**
+     * Runs the member until it stops or its program finishes, and returns the exit status. After a
+     * termination signal, the shutdown hook halts the process.
+     */
     int run() throws UsageException, InterruptedException {
       CompletableFuture<List<Election>> started = new CompletableFuture<>();
       Runtime.getRuntime().addShutdownHook(new Thread(() -> closeAndHalt(started), "close-member"));
@@ -177,7 +187,10 @@ public final class RunSubcommand extends Subcommand {
       }
     }
 
-    /** A mistyped group would start a second election, whose fencing tokens begin at 1. */
+    /**
+     * Warns if the state directory contains only other groups. A mistyped group name would start a
+     * second election, whose fencing tokens begin at 1.
+     */
     private void warnOfNewGroups() throws UsageException {
       Path state = arguments.required("state", PropertyValues::directory);
       List<String> onRecord;
@@ -231,7 +244,10 @@ public final class RunSubcommand extends Subcommand {
       Runtime.getRuntime().halt(status());
     }
 
-    /** Gives readers time for the last lines. The process ends even if nobody reads. */
+    /**
+     * Waits briefly until the last lines are written, so that the process exits even if its output
+     * is not read.
+     */
     private void flushOutput() {
       try {
         printers.values().iterator().next().awaitWritten(FLUSH_TIMEOUT);
