@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("A leader whose heartbeats the transport repeats to a quorum")
+@DisplayName("Absent peers when the transport repeats heartbeats")
 class AbsentPeerTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
@@ -30,7 +30,9 @@ class AbsentPeerTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("reports a member that stays away")
+  @DisplayName(
+      "A leader reports a member that stays down, even while the transport repeats heartbeats to"
+          + " a quorum")
   void reportsAbsence() throws Exception {
     try (ThreeMembers cluster =
         ThreeMembers.start(
@@ -45,7 +47,8 @@ class AbsentPeerTest {
 
       cluster.get(absent).close();
 
-      // Both are asked, because a busy machine can end the short lease at any moment.
+      // Query both remaining members, because on a busy machine the short lease can expire at any
+      // moment.
       List<Election> present =
           ThreeMembers.IDS.stream().filter(id -> !id.equals(absent)).map(cluster::get).toList();
       Await.until(
@@ -66,7 +69,7 @@ class AbsentPeerTest {
 
   @Test
   @Tag("real-time")
-  @DisplayName("reaches a member that starts long after it was added")
+  @DisplayName("A leader reaches a member that starts long after it was added to the cluster")
   void reachesLateMember() throws Exception {
     try (ThreeMembers cluster = ThreeMembers.start(folder)) {
       Election leader = cluster.get(cluster.leader());
@@ -74,7 +77,7 @@ class AbsentPeerTest {
       List<Member> more = new ArrayList<>(cluster.members());
       more.add(Member.of("d", address).asObserver());
       leader.updateMembers(more, Duration.ofSeconds(20));
-      // For longer than an election timeout, after which a peer counts as silent.
+      // Wait for longer than an election timeout, after which a peer counts as silent.
       long later = answered(leader) + 20;
       Await.until("the others answer", () -> answered(leader) > later);
 

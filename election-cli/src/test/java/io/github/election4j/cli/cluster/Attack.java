@@ -22,10 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a stranger can say in the name of members, to do harm, when it has asked for the status. */
+/**
+ * Builds harmful requests with forged senders. It uses only the data that an attacker can get from
+ * a status reply.
+ */
 record Attack(String leader, long term, Configuration configuration, String trap, long start) {
 
-  /** A number of starts that is plausible, and one that is not. */
+  /** Incarnation numbers for the forged senders: a plausible value and an implausible value. */
   static final List<Long> LATER_STARTS = List.of(1L << 19, 1L << 61);
 
   private static final long SOME_IDENTITY = 7;
@@ -33,7 +36,7 @@ record Attack(String leader, long term, Configuration configuration, String trap
   private static final long OTHER_ORIGIN = 9;
   private static final long PROMISE_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** By what each is for. */
+  /** Returns the requests of each attack, keyed by the goal of the attack. */
   Map<String, List<PeerRequest>> requests() {
     Release release = new Release(leader, term);
     Map<String, List<PeerRequest>> all = new LinkedHashMap<>();
@@ -72,7 +75,10 @@ record Attack(String leader, long term, Configuration configuration, String trap
         heartbeat(follower(), WireLimits.MAX_TERM, PROMISE_NANOS));
   }
 
-  /** Who asks is one of the members that it brings: so it seems to be somebody who may. */
+  /**
+   * Returns a request whose sender is listed in the forged configuration of the same request, so
+   * that the sender appears to be a member.
+   */
   private PeerRequest otherMembers() {
     ConfigurationMember x = new ConfigurationMember("x", "127.0.0.1:1", 1, true, SOME_IDENTITY);
     Sender sender = new Sender(x.id(), start, x.identity());
@@ -91,7 +97,10 @@ record Attack(String leader, long term, Configuration configuration, String trap
         new PreVoteRequest(header(follower(), term), term + 1, led));
   }
 
-  /** Members of another cluster are described in a warning, with their addresses. */
+  /**
+   * Returns a request from another cluster. A member logs such a configuration in a warning,
+   * including the addresses, which here contain forged text.
+   */
   private PeerRequest forgedLines() {
     List<ConfigurationMember> others =
         List.of(new ConfigurationMember("x", ForgedText.ADDRESS, 1, true, SOME_IDENTITY));

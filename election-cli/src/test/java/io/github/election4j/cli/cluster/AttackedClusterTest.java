@@ -38,8 +38,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Without TLS anybody who reaches a member can speak in the name of another. */
-@DisplayName("A stranger who reaches the members of a cluster")
+/**
+ * Without TLS, anybody who can connect to a member can send requests with the id of another member.
+ */
+@DisplayName("An attacker who can connect to the members of a cluster")
 @Tag("real-time")
 class AttackedClusterTest {
 
@@ -67,8 +69,8 @@ class AttackedClusterTest {
 
   @Test
   @DisplayName(
-      "changes nothing, is called by nobody, forges no line of a log, and spoils no disk, whatever"
-          + " it says in the name of a member")
+      "Requests with a forged sender change no state, cause no call to the attacker, forge no log"
+          + " line, and corrupt no record")
   void nothingChanges() throws Exception {
     for (long start : Attack.LATER_STARTS) {
       for (String attack : attackFor(start).requests().keySet()) {
@@ -92,7 +94,8 @@ class AttackedClusterTest {
         }
       }
     }
-    // Each member has had time to campaign, to call another or to fall silent.
+    // After another heartbeat, each member has had time to campaign, to call another address or to
+    // stop replying.
     long heard = heartbeats();
     Await.until("heartbeats went on", () -> heartbeats() > heard);
     assertEquals(before, cluster.view(), attack);
@@ -100,7 +103,10 @@ class AttackedClusterTest {
     assertEquals(1, cluster.all().stream().filter(Election::isLeader).count(), attack);
   }
 
-  /** Members tell anybody who the others are, and no more than is good for them. */
+  /**
+   * Builds the attacks from a status reply. Any caller can request that reply, which lists the
+   * members but omits sensitive details.
+   */
   private Attack attackFor(long start) throws Exception {
     ElectionStatus status = cluster.get("a").status();
     String address = cluster.members().getFirst().address();
@@ -114,7 +120,7 @@ class AttackedClusterTest {
         start);
   }
 
-  /** Rises with each heartbeat that is answered: the lease then ends later. */
+  /** Returns the time at which the lease ends. This value rises with each answered heartbeat. */
   private long heartbeats() {
     return System.nanoTime()
         + cluster.all().stream()
@@ -136,11 +142,13 @@ class AttackedClusterTest {
     } catch (SocketTimeoutException open) {
       throw new AssertionError("no answer, and no end", open);
     } catch (IOException turnedAway) {
-      // As it should be.
+      // The member has closed the connection, which is a valid way to refuse the request.
     }
   }
 
-  /** A hello and a reply or a refusal, or the end. */
+  /**
+   * Waits for two frames (the hello, and a reply or a refusal), or until the connection is closed.
+   */
   private static void awaitAnswer(InputStream in) throws IOException {
     for (int frame = 0; frame < 2; frame++) {
       byte[] length = in.readNBytes(Integer.BYTES);

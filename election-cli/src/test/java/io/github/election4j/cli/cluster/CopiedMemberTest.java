@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@DisplayName("A second process on a copy of the state directory of a member that lives")
+@DisplayName("A second process on a copy of a running member's state directory")
 @Tag("real-time")
 @Isolated("reads the log of the whole JVM")
 class CopiedMemberTest {
@@ -37,7 +37,9 @@ class CopiedMemberTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("deposes nobody, is told by the others who uses its id, and ends with what to do")
+  @DisplayName(
+      "A process on a copy of a running member's state directory fails with instructions, and the"
+          + " leader does not change")
   void ends() throws Exception {
     try (ThreeMembers cluster = ThreeMembers.start(folder)) {
       List<String> before = cluster.view();
@@ -58,7 +60,10 @@ class CopiedMemberTest {
     }
   }
 
-  /** A member that refuses the copy names the id and the address of the original. */
+  /**
+   * Returns the first warning that contains {@code id} and two addresses. A member logs such a
+   * warning when it refuses the copy.
+   */
   private static String firstWarningOf(String id) {
     return LOG.text()
         .lines()

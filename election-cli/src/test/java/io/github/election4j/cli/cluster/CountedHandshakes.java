@@ -29,8 +29,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Counts the handshakes that end well with the contexts that it makes. Others may begin, because a
- * member that has just died may still seem to be there.
+ * Creates SSL contexts and counts their successful handshakes. Unfinished handshakes are not
+ * counted, because members may still try to connect to a member that has just died.
  */
 final class CountedHandshakes {
 
@@ -66,14 +66,14 @@ final class CountedHandshakes {
     return new Counting(context, engines);
   }
 
-  /** A context as it is seen from outside. */
+  /** The {@link SSLContext} that wraps a {@link CountingSpi}. */
   private static final class Counting extends SSLContext {
     Counting(SSLContext context, Queue<SSLEngine> engines) {
       super(new CountingSpi(context, engines), context.getProvider(), context.getProtocol());
     }
   }
 
-  /** Keeps the engines: there is one for each connection, at each end. */
+  /** Records every engine that it creates. Each side of a connection has its own engine. */
   private static final class CountingSpi extends SSLContextSpi {
     private final SSLContext context;
     private final Queue<SSLEngine> engines;

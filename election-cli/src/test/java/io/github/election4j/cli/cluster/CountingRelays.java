@@ -19,12 +19,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Stands at the addresses of replicas, and counts the connections and frames of each, in both
- * directions. The transport has no counters for bytes.
+ * Relays the connections to replicas, and counts the connections and frames of each replica in both
+ * directions. The relays are needed because the transport has no counters for bytes.
  */
 final class CountingRelays implements AutoCloseable {
 
-  /** What a replica has open now, and what it has opened, sent and received since its start. */
+  /**
+   * The number of connections that a replica has open now, and its total connections, frames and
+   * bytes since its start.
+   */
   record Traffic(long open, long opened, long frames, long bytes) {
 
     static final Traffic NONE = new Traffic(0, 0, 0, 0);
@@ -40,13 +43,19 @@ final class CountingRelays implements AutoCloseable {
     }
   }
 
-  /** Length, kind, correlation, magic and version (protocol.md, Over sockets). */
+  /**
+   * The offset of the group in a hello frame. It follows the length, kind, correlation, magic and
+   * version (protocol.md, Over sockets).
+   */
   private static final int GROUP_OFFSET = 4 + 1 + 8 + 4 + 2;
 
   private final Map<String, Traffic> traffic = new ConcurrentHashMap<>();
   private final List<ServerSocket> doors = new CopyOnWriteArrayList<>();
 
-  /** Forwards the connections to a replica's address to the one at which it listens. */
+  /**
+   * Listens at a replica's listed {@code address}, and forwards each connection to the address to
+   * which the replica is {@code bound}.
+   */
   void add(String address, String bound) throws IOException {
     ServerSocket door = new ServerSocket(port(address), 128, InetAddress.getLoopbackAddress());
     doors.add(door);
@@ -84,7 +93,8 @@ final class CountingRelays implements AutoCloseable {
       forward(requests, callee, ends);
       count(ends, new Traffic(-1, 0, 0, 0));
     } catch (IOException ended) {
-      // One side has not started yet, or has given up. The caller tries again.
+      // One side has not started yet, or has closed the connection. The calling replica tries
+      // again.
     }
   }
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A stranger in the place of a member")
+@DisplayName("An attacker who listens at the address of a member")
 @Tag("thorough")
 class FalseMemberTest {
 
@@ -63,7 +63,7 @@ class FalseMemberTest {
       try (Socket operator = port.accept()) {
         answer(operator);
       } catch (IOException gone) {
-        // The operator has heard enough, or the test is over.
+        // The command has closed the connection, or the test is over.
       }
     }
   }
@@ -77,11 +77,11 @@ class FalseMemberTest {
     long correlation = in.readLong();
     in.skipNBytes(length - 1 - Long.BYTES);
     byte[] reply = ForgedText.into(new WireCodec(GROUP).encode(status()));
-    // Counted first: the operator may have read the reply, and the test gone on, before write
-    // returns.
+    // Count before writing, because the command may read the reply, and the test may continue,
+    // before write returns.
     answers.incrementAndGet();
     operator.getOutputStream().write(FloodKinds.reply(correlation, reply));
-    // Until the other side leaves.
+    // Wait until the command closes the connection.
     in.readAllBytes();
   }
 
@@ -107,7 +107,9 @@ class FalseMemberTest {
   }
 
   @Test
-  @DisplayName("cannot write lines or escape sequences onto an operator's terminal")
+  @DisplayName(
+      "A fake member cannot write forged lines or escape sequences to the terminal of election"
+          + " status")
   void plain() throws Exception {
     assertEquals(1, runStatus(List.of()));
     assertTrue(answers.get() > 0);
@@ -115,7 +117,8 @@ class FalseMemberTest {
   }
 
   @Test
-  @DisplayName("is told nothing by an operator with TLS, who hears nothing from it either")
+  @DisplayName(
+      "With TLS, election status sends no request to a fake member and prints no forged text")
   void secured() throws Exception {
     try (MeasuredTls tls = MeasuredTls.make()) {
       assertEquals(1, runStatus(tls.identity("operator")));

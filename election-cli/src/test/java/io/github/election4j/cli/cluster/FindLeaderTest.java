@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("A program that is not a member")
+@DisplayName("SocketTransport.findLeader")
 class FindLeaderTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
@@ -46,8 +46,8 @@ class FindLeaderTest {
     member = Member.of("a", FreePorts.nextAddress());
     properties.putAll(Map.of("id", "a", "group", "g", "member", "a=" + member.address()));
     properties.putAll(Map.of("transport", "socket", "no-rehearsal", "true"));
-    // With times that may stretch, a member without a disk waits for the longest lease at its
-    // start.
+    // Use a fixed timing. If the timeouts could stretch, a member without a disk would wait for the
+    // longest lease at its start.
     properties.put("timing", "local");
   }
 
@@ -56,7 +56,8 @@ class FindLeaderTest {
   }
 
   @Test
-  @DisplayName("finds the leader once it is active, beside a member that never answers")
+  @DisplayName(
+      "findLeader returns the leader as soon as it is active, even if another member never replies")
   void finds() throws Exception {
     properties.put("eligible", "false");
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -77,7 +78,9 @@ class FindLeaderTest {
   }
 
   @Test
-  @DisplayName("learns why it finds none")
+  @DisplayName(
+      "findLeader reports the reason if the address has another member, another group or no"
+          + " member at all")
   void explains() throws Exception {
     try (Election election = start()) {
       Await.until("the member leads", election::isLeader);
@@ -92,7 +95,9 @@ class FindLeaderTest {
   }
 
   @Test
-  @DisplayName("needs a certificate of the group if the members use TLS")
+  @DisplayName(
+      "If the members use TLS, findLeader succeeds with a certificate of the group and fails over"
+          + " plain TCP")
   void tls(@TempDir Path folder) throws Exception {
     TestAuthority authority = TestAuthority.named("ours");
     Path trusted = TestAuthority.trust(folder.resolve("ca.pem"), authority);

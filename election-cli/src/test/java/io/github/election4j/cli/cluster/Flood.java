@@ -18,22 +18,31 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Strangers who want all that a member has, all at once, and anew when they are turned away. One
- * thread is all of them, and rests three times as long as it works: a flood of connections and
- * bytes, while the members need a processor too.
+ * Floods a member with connections and bytes, and keeps opening new connections. One thread drives
+ * all connections. It sleeps three times as long as it works, so that the members still get
+ * processor time.
  */
 final class Flood {
 
   private static final int REST = 3;
   private static final long MIN_REST_NANOS = 3_000_000;
 
-  /** So many connections of a kind are made in a second or two, whatever their number. */
+  /**
+   * The number of passes in which all connections of a kind are opened. These passes take a second
+   * or two, whatever the number of connections.
+   */
   private static final int PASSES = 250;
 
-  /** On so many of the newest connections of a kind more is sent in each pass. */
+  /**
+   * The number of connections of each kind that send more bytes in each pass. The newest
+   * connections are used.
+   */
   private static final int BUSY = 8;
 
-  /** What strangers of a kind do. */
+  /**
+   * A kind of hostile connection. Each of {@code count} connections sends {@code first}, split into
+   * {@code firstParts} parts. The newest connections also send {@code again} repeatedly.
+   */
   record Kind(int count, byte[] first, int firstParts, byte[] again) {
 
     static Kind that(int count, byte[] sends) {
@@ -49,7 +58,7 @@ final class Flood {
     }
   }
 
-  /** A connection. What its other side does with it is not looked at. */
+  /** One connection of the flood. It never reads from the member. */
   private static final class Visit {
     private final SocketChannel channel;
     private final Kind kind;
@@ -63,7 +72,7 @@ final class Flood {
       channel.connect(target);
     }
 
-    /** Whether all that it begins with has been sent. */
+    /** Sends the next part of the initial bytes, and returns whether all of them have been sent. */
     boolean begin() throws IOException {
       if (!channel.finishConnect()) {
         return false;
@@ -75,12 +84,13 @@ final class Flood {
     }
 
     void goOn() throws IOException {
-      // The rest that the channel does not take is dropped: a later reader needs no more.
+      // Bytes that the channel does not accept are dropped, because the flood does not depend on
+      // them.
       channel.write(ByteBuffer.wrap(kind.again()));
     }
   }
 
-  /** Those of a kind. */
+  /** All connections of one kind. */
   private static final class Crowd {
     private final Kind kind;
     private final Deque<Visit> visits = new ArrayDeque<>();
@@ -113,7 +123,7 @@ final class Flood {
             beginning.add(visit);
           }
         } catch (IOException turnedAway) {
-          // That is the other side's right; it has been there.
+          // The member may close a connection. That connection still counts as made.
           missing.countDown();
         }
       }
@@ -143,7 +153,7 @@ final class Flood {
     this.thread = Thread.ofPlatform().name("flood").start(this::run);
   }
 
-  /** Begins to send all of it to one member. */
+  /** Starts to flood one member with all the given kinds of connections. */
   static Flood of(Member target, List<Kind> kinds) {
     return new Flood(target, kinds);
   }
@@ -155,7 +165,7 @@ final class Flood {
         try {
           crowd.visit(target);
         } catch (IOException noConnection) {
-          // Those that are there go on.
+          // No new connection could be opened. The existing connections continue to send.
         }
         crowd.sendMore();
       }
@@ -163,14 +173,14 @@ final class Flood {
     }
   }
 
-  /** Waits until of each kind as many as there are to be have come. */
+  /** Waits until each kind has made its full number of connections. */
   void awaitFull() throws InterruptedException {
     for (Crowd crowd : crowds) {
       crowd.missing.await();
     }
   }
 
-  /** The strangers leave. Idempotent. */
+  /** Stops the flood and closes its connections. Idempotent. */
   void leave() throws IOException, InterruptedException {
     leaving.set(true);
     thread.join();

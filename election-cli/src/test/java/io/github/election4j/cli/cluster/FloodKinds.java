@@ -17,8 +17,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
- * The bytes that the strangers of a flood send. The code of a member cannot make them, because no
- * member sends them.
+ * The bytes that the connections of a {@link Flood} send. They are built here, because no member
+ * sends such bytes and so the product has no code for them.
  */
 final class FloodKinds {
 
@@ -28,22 +28,22 @@ final class FloodKinds {
   private static final byte REPLY = 2;
   private static final int LARGE = 200 << 10;
 
-  /** Of what the issue of a flood is counted in, and of the rest. */
+  /** The number of connections for each kind of flood. */
   private static final int SILENT = 2_000;
 
   private static final int IDLE = 600;
   private static final int UNREAD = 450;
   private static final int SOME = 150;
 
-  /** So many are sent at a time. */
+  /** The number of requests in one write. */
   private static final int REQUESTS = 100;
 
   private FloodKinds() {}
 
   /**
-   * Connections that do not read the replies they ask for, that idle, that begin frames and do not
-   * go on, that say hello slowly or not at all, that send large frames before they do, and that say
-   * they are a member which was started a moment ago.
+   * Returns the floods for members without TLS. The connections never read their replies, stay
+   * idle, leave frames incomplete, send their hello slowly or never, send a large frame before the
+   * hello, or pose as a member that has just restarted.
    */
   static List<Kind> plain(String group, String memberId) {
     byte[] ghost = hello(group, "ghost", 1);
@@ -61,9 +61,9 @@ final class FloodKinds {
   }
 
   /**
-   * The same at members with TLS, by a stranger without a certificate: without TLS, and with
-   * handshakes that begin, slowly too, and do not go on. The key exchange is made at the other side
-   * alone: the same beginning is sent again and again.
+   * Returns the floods of an attacker without a certificate against members with TLS. The
+   * connections send plain text, or begin a handshake, quickly or slowly, and never finish it. They
+   * all send the same ClientHello, so only the member computes a key exchange.
    */
   static List<Kind> secured(String group, String memberId) throws GeneralSecurityException {
     byte[] beginning = beginningOfTls();

@@ -30,19 +30,19 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** The image gives each process a heap of 64 MB; {@code -Dflood.seconds} makes the flood longer. */
-@DisplayName("Under all floods at once, with a heap of 64 MB, the leader stays,")
+@DisplayName("Three members with a heap of 64 MB under a flood")
 @Tag("real-time")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class FloodProcessTest {
 
-  /** For so long all are there at once. */
+  /** How long the flood continues after all its connections have been made. */
   private static final Duration FLOOD = Duration.ofMillis(1_000 * Long.getLong("flood.seconds", 1));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(ElectionImage.TIMEOUT_SECONDS);
 
   private final List<AutoCloseable> opened = new ArrayList<>();
 
-  /** Queries a member in a way that its security accepts. */
+  /** Queries the status of a member, with TLS if the member requires it. */
   private interface Operator {
     StatusReply query(Member member, Duration timeout) throws IOException, InterruptedException;
   }
@@ -55,7 +55,9 @@ class FloodProcessTest {
   }
 
   @Test
-  @DisplayName("and answers an operator after the strangers have left")
+  @DisplayName(
+      "A leader with a heap of 64 MB keeps its leadership under all kinds of flood at once, and"
+          + " answers an operator afterwards")
   void plain() throws Exception {
     expectStableLeader(
         UnaryOperator.identity(),
@@ -68,7 +70,9 @@ class FloodProcessTest {
   }
 
   @Test
-  @DisplayName("with TLS too")
+  @DisplayName(
+      "A leader with TLS and a heap of 64 MB keeps its leadership under all kinds of flood at"
+          + " once, and answers an operator afterwards")
   void secured() throws Exception {
     MeasuredTls tls = MeasuredTls.make();
     opened.add(tls);
@@ -86,7 +90,7 @@ class FloodProcessTest {
                     member, LocalCluster.GROUP, new StatusRequest(), timeout, tls.operator())));
   }
 
-  /** Makes what the strangers send to the leader. */
+  /** Creates the kinds of flood to send to the leader. */
   private interface Strangers {
     List<Flood.Kind> of(String leader) throws Exception;
   }
@@ -115,7 +119,7 @@ class FloodProcessTest {
     Flood flood = Flood.of(leader, strangers.of(leader.id()));
     opened.add(flood::leave);
     flood.awaitFull();
-    // A member that ends by itself is noticed here.
+    // takeUntil also detects a member that exits unexpectedly.
     cluster.takeUntil(() -> false, FLOOD);
     flood.leave();
 
@@ -142,7 +146,7 @@ class FloodProcessTest {
       try {
         return operator.query(member, TIMEOUT.minusNanos(System.nanoTime() - start));
       } catch (IOException stillThere) {
-        // The ends of the strangers' connections may be on their way.
+        // The member may not have noticed yet that the flood's connections are closed.
         refused = Optional.of(stillThere);
       }
     }

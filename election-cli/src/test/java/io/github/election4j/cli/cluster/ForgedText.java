@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a stranger sends so that a line of its own stands in a log or on a terminal. No message can
- * be made with such a text, so that it is put into the bytes.
+ * Text with which an attacker tries to forge a line in a log or on a terminal. The message classes
+ * reject such text, so it is inserted into the encoded bytes.
  */
 final class ForgedText {
 
@@ -19,12 +19,15 @@ final class ForgedText {
   private static final String HARMLESS = "~~";
   private static final String ESCAPE = "\u001b";
 
-  /** Where a message may have any text. */
+  /** An address with a harmless placeholder, which {@link #into} replaces. */
   static final String ADDRESS = "127.0.0.1:1" + HARMLESS + LINE;
 
   private ForgedText() {}
 
-  /** Lets the address, if there is one, move a cursor and begin a line. */
+  /**
+   * Replaces the placeholder of {@link #ADDRESS} in an encoded message with an escape character and
+   * a line break.
+   */
   static byte[] into(byte[] message) {
     return new String(message, StandardCharsets.ISO_8859_1)
         .replace(HARMLESS + LINE, ESCAPE + "\n" + LINE)

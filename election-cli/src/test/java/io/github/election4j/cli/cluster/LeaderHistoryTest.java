@@ -28,7 +28,9 @@ class LeaderHistoryTest {
   private final LeaderHistory history = new LeaderHistory();
 
   @Test
-  @DisplayName("knows a leader when it is active and all follow it")
+  @DisplayName(
+      "The leader history returns a leader only when that leader is active and all given members"
+          + " follow it")
   void findsTheLeader() {
     accept("a", EventKind.LEADER_ELECTED, 1, "a");
     accept("b", EventKind.LEADER_ELECTED, 1, "a");
@@ -41,7 +43,9 @@ class LeaderHistoryTest {
   }
 
   @Test
-  @DisplayName("knows no leader after it lost its leadership, stopped or was killed")
+  @DisplayName(
+      "The leader history returns no leader after the leader has lost its leadership, has stopped"
+          + " or was killed")
   void forgetsTheLeader() {
     for (EventKind end : List.of(EventKind.LEADERSHIP_LOST, EventKind.STOPPED)) {
       accept("a", EventKind.LEADERSHIP_GAINED, 1, "a");
@@ -56,7 +60,9 @@ class LeaderHistoryTest {
   }
 
   @Test
-  @DisplayName("keeps the leader when another one's loss is reported late")
+  @DisplayName(
+      "The leader history keeps the current leader when the previous leader's loss is reported"
+          + " late")
   void keepsTheLeader() {
     accept("a", EventKind.LEADERSHIP_GAINED, 1, "a");
     accept("b", EventKind.LEADERSHIP_GAINED, 2, "b");
@@ -67,7 +73,9 @@ class LeaderHistoryTest {
   }
 
   @Test
-  @DisplayName("finds a failover good if one leader of a higher term followed")
+  @DisplayName(
+      "A failover counts as good only if exactly one new leader with a higher term follows the"
+          + " kill")
   void judgesFailovers() {
     Tenure before = new Tenure("g", "a", 3, START);
     Instant killedAt = START.plusMillis(1_000);
@@ -86,7 +94,8 @@ class LeaderHistoryTest {
 
   @Test
   @DisplayName(
-      "counts ended leaderships, and knows one that had ended before its leader was killed")
+      "The leader history counts ended leaderships, and detects a leadership that ended before"
+          + " its leader was killed")
   void countsLosses() {
     accept("a", EventKind.LEADERSHIP_GAINED, 1, "a");
     assertEquals(0, history.ended());

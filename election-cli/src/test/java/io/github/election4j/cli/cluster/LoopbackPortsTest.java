@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 class LoopbackPortsTest {
 
   @Test
-  @DisplayName("are distinct, and below those that outgoing connections are given")
+  @DisplayName(
+      "The ports for a demonstration are distinct, and below the range that outgoing connections"
+          + " use")
   void areDistinct() throws IOException {
     List<Integer> ports = LoopbackPorts.find(15);
     assertEquals(15, Set.copyOf(ports).size());
@@ -26,7 +28,7 @@ class LoopbackPortsTest {
   }
 
   @Test
-  @DisplayName("are never in a block that the test kit may have reserved")
+  @DisplayName("The ports for a demonstration are below the range that the test kit reserves")
   void avoidTheTestKit() throws IOException {
     int highest = LoopbackPorts.find(500).getLast();
 

@@ -45,10 +45,16 @@ class ManyReplicasTest {
           Duration.ofMillis(1_500),
           Duration.ofMillis(1_000));
 
-  /** More than a second of heartbeats, so that a lookup each second would show. */
+  /**
+   * The number of frames to measure. They span more than a second of heartbeats, so that a lookup
+   * once a second would be detected.
+   */
   private static final int FRAMES = 30;
 
-  /** A beat for one election has 21 bytes, and its echo 14. */
+  /**
+   * The expected size of those frames. A beat for one election is 21 bytes long, and its echo is 14
+   * bytes long.
+   */
   private static final int BYTES = FRAMES / 2 * (21 + 14);
 
   private record Cost(long connections, long newConnections, long bytes, long lookups) {}
@@ -65,7 +71,9 @@ class ManyReplicasTest {
 
   @Test
   @EnabledIfSystemProperty(named = "replicas.many", matches = "true")
-  @DisplayName("bootstrap a cluster of 50, and follow another leader when the first one closes")
+  @DisplayName(
+      "Fifty replicas bootstrap a cluster, and follow a new leader after the first leader is"
+          + " closed")
   void fiftyElect() throws Exception {
     replicas.start(50);
     replicas.stop(replicas.awaitSettled());
@@ -73,11 +81,14 @@ class ManyReplicasTest {
   }
 
   @Test
-  @DisplayName("cost an idle follower no more with 50 than with 5, and elect the next leader")
+  @DisplayName(
+      "An idle follower has the same connections and traffic with 50 replicas as with 5, and the"
+          + " 50 can elect a new leader")
   void idleCostDoesNotGrow() throws Exception {
     replicas = new Replicas(this::behindRelay);
     replicas.start(5);
-    // A voter has two connections with each other voter, an observer two with the leader.
+    // A voter has two connections with each other voter. An observer has two connections with the
+    // leader.
     expectIdleCost(Role.FOLLOWER, new Cost(8, 0, BYTES, 0));
     replicas.start(45);
     expectIdleCost(Role.FOLLOWER, new Cost(8, 0, BYTES, 0));
@@ -99,7 +110,10 @@ class ManyReplicasTest {
             });
   }
 
-  /** Measures again if the cluster was not idle: a busy machine causes changes of its own. */
+  /**
+   * Repeats the measurement until it matches, because on a busy machine the cluster is not always
+   * idle.
+   */
   private void expectIdleCost(Role role, Cost expected) {
     AtomicReference<Object> latest = new AtomicReference<>("nothing");
     Await.until(
@@ -116,7 +130,7 @@ class ManyReplicasTest {
         latest::get);
   }
 
-  /** The cost of {@link #FRAMES} frames. */
+  /** Measures the connections, bytes and lookups of a replica during {@link #FRAMES} frames. */
   private Cost measure(String id) {
     long start = System.nanoTime();
     long lookupsBefore = lookups.getOrDefault(id, 0L);
@@ -129,7 +143,7 @@ class ManyReplicasTest {
           long heartbeats = (System.nanoTime() - start) / TIMING.heartbeatInterval().toNanos();
           return used.get().frames() >= FRAMES && heartbeats >= FRAMES / 2 - 1;
         });
-    // If frames come more often than heartbeats are due, more of them are counted here.
+    // If frames are sent more often than heartbeats are due, the result includes the extra frames.
     return new Cost(
         used.get().open(),
         used.get().opened(),
@@ -139,7 +153,9 @@ class ManyReplicasTest {
 
   @Test
   @EnabledIfSystemProperty(named = "replicas.many", matches = "true")
-  @DisplayName("admit 100; the others stay out, report why, and take the places that become free")
+  @DisplayName(
+      "A cluster admits 100 replicas; further replicas report why they are not admitted, and join"
+          + " when other replicas leave")
   void surplusStaysOut() throws Exception {
     replicas.start(5);
     replicas.awaitSettled();
@@ -149,7 +165,8 @@ class ManyReplicasTest {
 
   @Test
   @EnabledIfSystemProperty(named = "replicas.many", matches = "true")
-  @DisplayName("keep to that limit if more than 100 bootstrap the cluster")
+  @DisplayName(
+      "A cluster admits only 100 replicas even if more than 100 take part in the bootstrap")
   void surplusOfFoundersStaysOut() throws Exception {
     replicas.start(LIMIT + SURPLUS);
     expectSurplusOut();

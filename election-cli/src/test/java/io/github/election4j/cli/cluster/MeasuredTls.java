@@ -12,7 +12,7 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The certificates of a cluster that is measured, in a folder that is deleted with it. */
+/** The certificates for a test cluster, in a temporary folder that {@link #close} deletes. */
 record MeasuredTls(TemporaryFolder folder, SocketTls operator) implements AutoCloseable {
 
   static MeasuredTls make() throws IOException, GeneralSecurityException {
@@ -32,12 +32,15 @@ record MeasuredTls(TemporaryFolder folder, SocketTls operator) implements AutoCl
         folder, SocketTls.builder().certificate(operator, operator).authority(trusted).build());
   }
 
-  /** What a member is started with besides. */
+  /** Returns the additional options that start the member {@code id} with TLS. */
   List<String> options(String id) {
     return Stream.concat(Stream.of("--allow-admin", "tls"), identity(id).stream()).toList();
   }
 
-  /** By what a member, or {@code operator}, proves who it is, and knows the others. */
+  /**
+   * Returns the options for the certificate of a member, or of {@code operator}, and for the
+   * trusted authority.
+   */
   List<String> identity(String name) {
     return List.of(
         "--tls-cert",

@@ -32,13 +32,19 @@ class ReplacedReplicasTest {
 
   private static final PrintStream ERR = System.err;
 
-  /** A member remembers up to 255 former ones, so the heap grows for that long. */
+  /**
+   * The number of replacements before the measurement. A member remembers up to 255 former members,
+   * so the heap grows until that limit is reached.
+   */
   private static final int WARM_UP = 300;
 
-  /** Less than one remembered address takes. */
+  /**
+   * The heap growth that is allowed for each replacement. It is less than the size of one
+   * remembered address.
+   */
   private static final long MAX_BYTES_EACH = 64;
 
-  /** Threads that start on demand and end when they are idle. */
+  /** An allowance for threads that start on demand and end when they are idle. */
   private static final int SPARE_THREADS = 2;
 
   private final List<WeakReference<Election>> closed = new ArrayList<>();
@@ -55,7 +61,9 @@ class ReplacedReplicasTest {
   }
 
   @Test
-  @DisplayName("leave no member, thread or election behind")
+  @DisplayName(
+      "Replacing replicas leaves no former member in the configuration, no extra thread and no"
+          + " reachable closed election")
   void leaveNothingBehind() throws Exception {
     try (Replicas replicas = new Replicas((address, builder) -> {})) {
       replicas.start(5);
@@ -68,7 +76,7 @@ class ReplacedReplicasTest {
 
   @Test
   @EnabledIfSystemProperty(named = "replicas.replacements", matches = "\\d+")
-  @DisplayName("leave the heap as it was too, however many they are")
+  @DisplayName("The heap does not grow with the number of replicas that have been replaced")
   void leaveTheHeapAsItWas() throws Exception {
     int count = Integer.getInteger("replicas.replacements", 0);
     try (Replicas replicas = new Replicas((address, builder) -> {})) {
@@ -93,8 +101,9 @@ class ReplacedReplicasTest {
   }
 
   /**
-   * Replaces the oldest replica again and again, except for one in which a leak would add up. That
-   * one leads during the first half, and follows ever new leaders during the second.
+   * Replaces the oldest replica {@code count} times, but never {@code survivor}, so that a leak
+   * would accumulate there. The survivor leads during the first half, and follows changing leaders
+   * during the second half.
    */
   private void replace(Replicas replicas, Election survivor, int count) throws IOException {
     for (int done = 0; done < count; done++) {
@@ -134,7 +143,10 @@ class ReplacedReplicasTest {
         .count();
   }
 
-  /** The least of some samples, because the replicas allocate meanwhile. */
+  /**
+   * Returns the lowest of five samples of the used heap, because the replicas keep allocating
+   * memory.
+   */
   private static long heap() {
     long least = Long.MAX_VALUE;
     for (int sample = 0; sample < 5; sample++) {

@@ -12,12 +12,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A folder that goes away with everything in it when it is closed. */
+/** A temporary folder that is deleted with its contents when it is closed. */
 final class TemporaryFolder implements AutoCloseable {
 
   private final Path path;
 
-  /** Makes the folder. */
   TemporaryFolder(String prefix) throws IOException {
     try {
       path = Files.createTempDirectory(prefix);
@@ -30,12 +29,11 @@ final class TemporaryFolder implements AutoCloseable {
     }
   }
 
-  /** Where it is. */
   Path path() {
     return path;
   }
 
-  /** Deletes it. Idempotent; what cannot be deleted stays. */
+  /** Deletes the folder. Idempotent. If a file cannot be deleted, the rest is left in place. */
   @Override
   public void close() {
     try (Stream<Path> tree = Files.walk(path)) {
@@ -44,7 +42,7 @@ final class TemporaryFolder implements AutoCloseable {
         Files.deleteIfExists(file);
       }
     } catch (IOException leftBehind) {
-      // The operating system clears its folder for temporary files in its own time.
+      // The operating system eventually cleans up its folder for temporary files.
     }
   }
 }

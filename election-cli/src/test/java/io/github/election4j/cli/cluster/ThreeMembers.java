@@ -24,15 +24,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A cluster on loopback whose members are in this process, with times that a busy machine keeps. A
- * stall of a second ends the lease, so a test that expects one leader throughout has the tag {@code
- * real-time}.
+ * A cluster of three members in this JVM, on loopback, with timeouts that are long enough for a
+ * busy machine. A stall of a second still ends the lease, so a test that expects one leader
+ * throughout has the tag {@code real-time}.
  */
 final class ThreeMembers implements AutoCloseable {
 
   static final List<String> IDS = List.of("a", "b", "c");
 
-  /** The founders' version, the first leader's, and the one that names the disks. */
+  /**
+   * The version of the configuration that records the identities of the members' disks. It follows
+   * the initial configuration and the first leader's configuration.
+   */
   private static final long WITH_DISKS = 3;
 
   private static final Duration HEARTBEAT = Duration.ofMillis(200);
@@ -48,7 +51,10 @@ final class ThreeMembers implements AutoCloseable {
   private final List<Member> members = new ArrayList<>();
   private final Map<String, Election> running = new LinkedHashMap<>();
 
-  /** What all held when they were looked at last, and since when. */
+  /**
+   * The configuration that all members had at the last check, and the time since which they have
+   * had it.
+   */
   private ConfigurationId held = ConfigurationId.NONE;
 
   private long heldSinceNanos;
@@ -62,7 +68,7 @@ final class ThreeMembers implements AutoCloseable {
     return start(folder, (id, member) -> member.transport(new SocketTransport()));
   }
 
-  /** Returns when one is active, and the others follow it. */
+  /** Starts the cluster, and returns when a leader is active and the other members follow it. */
   static ThreeMembers start(Path folder, Choice choice) throws Exception {
     ThreeMembers cluster = new ThreeMembers(folder, choice);
     IDS.forEach(id -> cluster.members.add(Member.of(id, FreePorts.nextAddress())));
@@ -82,7 +88,7 @@ final class ThreeMembers implements AutoCloseable {
     awaitLeader();
   }
 
-  /** Starts a process of a member. The caller closes it. */
+  /** Starts an election for the member {@code id}. The caller must close the election. */
   Election start(String id, List<Member> known, Path state) throws Exception {
     ElectionBuilder member =
         Election.builder(id)
@@ -100,13 +106,16 @@ final class ThreeMembers implements AutoCloseable {
     running.put(id, start(id, members, state(id)));
   }
 
-  /** Ends all, and starts them with the disks that they have. */
+  /** Closes all members, and starts them again with their existing state directories. */
   void startAgain() throws Exception {
     close();
     startAll();
   }
 
-  /** On a busy machine the first leader need not be the one that stays. */
+  /**
+   * Waits until the cluster has settled. On a busy machine, the first leader may be replaced before
+   * that.
+   */
   void awaitLeader() {
     Await.until(
         "one is active, and all follow it with its members", this::isSettled, this::statuses);
@@ -117,14 +126,15 @@ final class ThreeMembers implements AutoCloseable {
     return leader.isPresent()
         && all().stream().allMatch(election -> election.leader().equals(leader))
         && isConfirmed(leader.get())
-        // One that has just been started again waits for what may have been promised before.
+        // A leader that has just restarted is not active until any earlier lease has expired.
         && get(leader.get().id()).isLeader();
   }
 
   /**
-   * The leader first gives the configuration its own term, then writes down who has which disk: in
-   * one configuration more if one of them has answered later than the other. A second leader may
-   * find that done; then no version follows when the promises to the first one have run out.
+   * Returns whether the configuration has stopped changing. A new leader first gives the
+   * configuration its own term. It then records the identity of each member's disk, in two versions
+   * if one follower replies later than the other. A second leader may find the identities already
+   * recorded, and then writes no further version when the promises to the first leader expire.
    */
   private boolean isConfirmed(Leader leader) {
     List<ConfigurationId> ids =
@@ -143,7 +153,10 @@ final class ThreeMembers implements AutoCloseable {
     return Duration.ofNanos(System.nanoTime() - heldSinceNanos);
   }
 
-  /** Not only what was under way: so long after all held it that it was asked anew. */
+  /**
+   * Returns whether the peer replied more than a heartbeat interval after all members had the
+   * configuration. An earlier reply could belong to an older request.
+   */
   private boolean hasAnsweredSince(PeerStatus peer) {
     return peer.isOfUse()
         && peer.sinceContact()
@@ -167,7 +180,7 @@ final class ThreeMembers implements AutoCloseable {
     return running.get(id);
   }
 
-  /** The id of the one that all follow. */
+  /** Returns the id of the leader. */
   String leader() {
     return get("a").leader().orElseThrow().id();
   }
@@ -176,7 +189,7 @@ final class ThreeMembers implements AutoCloseable {
     return all().stream().map(Election::status).toList();
   }
 
-  /** The state that no stranger may change. */
+  /** Returns the part of each member's state that an attacker must not be able to change. */
   List<String> view() {
     return statuses().stream()
         .map(

@@ -107,7 +107,8 @@ class TlsClusterTest {
   }
 
   @Test
-  @DisplayName("keeps its leader while certificates and their authority are replaced")
+  @DisplayName(
+      "A cluster with TLS keeps its leader while the certificates and their authority are replaced")
   void rotation() throws Exception {
     try (ThreeMembers cluster = start()) {
       Optional<Leader> leader = cluster.get("a").leader();
@@ -127,7 +128,10 @@ class TlsClusterTest {
     }
   }
 
-  /** A call goes over the connection that is kept for heartbeats and votes. */
+  /**
+   * Returns whether a call from {@code from} to {@code to} succeeds. The call uses the same
+   * connection as heartbeats and votes.
+   */
   private boolean isAnswered(String from, Member to) {
     try {
       return to.id().equals(from)
@@ -151,7 +155,8 @@ class TlsClusterTest {
   }
 
   @Test
-  @DisplayName("elects after the death of its leader without a single handshake")
+  @DisplayName(
+      "After its leader dies, a cluster with TLS elects a new leader without a new handshake")
   void noHandshake() throws Exception {
     CountedHandshakes handshakes = new CountedHandshakes();
     try (ThreeMembers cluster = start(handshakes)) {
@@ -163,7 +168,8 @@ class TlsClusterTest {
       long before = handshakes.finished();
       Election leader = cluster.get(cluster.leader());
 
-      // As the end of its process is seen by others; its listener goes as well.
+      // To the other members this looks like a crash: the connections and the listening socket are
+      // closed.
       transports.get(cluster.leader()).close();
 
       Await.until(
@@ -174,7 +180,9 @@ class TlsClusterTest {
   }
 
   @Test
-  @DisplayName("takes admin commands from operators, and not from members")
+  @DisplayName(
+      "A cluster with TLS accepts an admin command with an operator's certificate, and refuses it"
+          + " with a member's certificate")
   void adminCommands() throws Exception {
     try (ThreeMembers cluster = start()) {
       OrderReply refused = reset(cluster, cluster.leader(), "b");

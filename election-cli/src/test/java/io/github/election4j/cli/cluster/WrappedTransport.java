@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** Gives members what a test makes of their transports. */
+/** A transport provider that lets a test wrap or observe the transport of each member. */
 record WrappedTransport(
     TransportProvider provider, BiFunction<String, Transport, Transport> wrapping)
     implements TransportProvider {

@@ -20,11 +20,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The program of a user who lets everything block that is the user's: the task, the listener, the
- * program's own virtual threads, the log. A thread of the platform's notes in a file, which is not
- * blocked, what became of the member.
+ * An application in which all user code blocks: the task, the listener, the application's own
+ * virtual threads, and the log. A platform thread records the member's state in a file, which is
+ * not blocked.
  *
- * <p>It lies in a package that no module has, so that an image can run it from the class path.
+ * <p>This class is in a package that belongs to no module, so that an image can run it from the
+ * class path.
  */
 public final class BlockedMember {
 
@@ -41,11 +42,10 @@ public final class BlockedMember {
   }
 
   /**
-   * Takes part until it is killed.
+   * Runs the member until the process is killed.
    *
-   * @param arguments own id, a named pipe that nobody writes to, a file for notes, a folder for the
-   *     record, how many times as long as the defaults all times are, then {@code id=address} for
-   *     each member
+   * @param arguments the member's id, a named pipe that nobody writes to, a file for notes, the
+   *     state directory, the factor for the timeouts, and then {@code id=address} for each member
    */
   public static void main(String[] arguments) throws Exception {
     List<String> words = Arrays.asList(arguments);
@@ -84,7 +84,10 @@ public final class BlockedMember {
     }
   }
 
-  /** Nobody opens the other end: it never returns, and keeps its carrier. */
+  /**
+   * Blocks forever, because nobody opens the other end of the pipe. A virtual thread keeps its
+   * carrier thread while it is blocked here.
+   */
   private void blockOnFile() {
     try (FileInputStream stream = new FileInputStream(fifo.toFile())) {
       stream.read();

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
- * Holds back standard error during a test class, and prints it if a test fails. Every class that
- * starts members in this JVM needs it, because the command's loggers ignore the build's logging
- * configuration.
+ * Captures standard error during a test class, and prints it if a test fails. Every class that
+ * starts members in this JVM needs this extension, because the command's loggers ignore the build's
+ * logging configuration.
  */
 public final class CapturedLog implements BeforeAllCallback, AfterAllCallback, TestWatcher {
 
@@ -24,11 +24,15 @@ public final class CapturedLog implements BeforeAllCallback, AfterAllCallback, T
   private static final ByteArrayOutputStream WRITTEN = new ByteArrayOutputStream();
 
   /**
-   * Concurrent classes overlap when one JVM runs them all, so only the last restores the stream.
+   * The number of test classes that are capturing now. Concurrent classes overlap when one JVM runs
+   * them all, so only the last class restores the stream.
    */
   private static final AtomicInteger CLASSES = new AtomicInteger();
 
-  /** The lines since the start of the class, or since its last failure. */
+  /**
+   * Returns the lines that were captured since the start of the test class, or since its last
+   * failed test.
+   */
   public String text() {
     return WRITTEN.toString(StandardCharsets.UTF_8);
   }

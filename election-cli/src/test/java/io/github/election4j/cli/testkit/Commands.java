@@ -17,7 +17,7 @@ public final class Commands {
 
   private Commands() {}
 
-  /** Returns the exit status when all messages are written. */
+  /** Runs a command, waits until all its messages are written, and returns its exit status. */
   public static int run(CommandLine commandLine, List<String> words) {
     try {
       int status = commandLine.run(words);
@@ -30,8 +30,8 @@ public final class Commands {
   }
 
   /**
-   * Runs a command that calls members. Unless the words have a {@code --timeout}, it is a minute,
-   * because a stall exceeds the default timeout of a request.
+   * Runs a command that calls members. Adds a {@code --timeout} of a minute unless {@code words}
+   * has that option, because a stall can exceed the default timeout of a request.
    */
   public static int runPatiently(CommandLine commandLine, List<String> words) {
     if (words.stream().anyMatch(word -> word.startsWith("--timeout"))) {
@@ -41,7 +41,10 @@ public final class Commands {
     return run(commandLine, Stream.concat(words.stream(), Stream.of(timeout)).toList());
   }
 
-  /** Another thread writes the messages, and {@link Terminal#flushMessages} waits only 1 s. */
+  /**
+   * Waits until all messages are written. Another thread writes them, and {@link
+   * Terminal#flushMessages} waits for only 1 s.
+   */
   public static void awaitMessages(Terminal terminal) throws InterruptedException {
     assertTrue(terminal.messageQueue().awaitWritten(Await.TIMEOUT), "the messages are written");
   }

@@ -24,13 +24,16 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** The command of the built image, as a process. Closing it ends the process. */
+/** A process that runs the command of the built image. {@link #close} kills the process. */
 public final class ElectionImage implements AutoCloseable {
 
-  /** Far beyond what anything here takes, so that only what hangs meets it. */
+  /**
+   * The timeout for any wait. It is far longer than any step takes, so it expires only if something
+   * hangs.
+   */
   public static final long TIMEOUT_SECONDS = 60;
 
-  /** With these a busy machine costs no leader its leadership. */
+  /** Timing options with which a leader keeps its lease on a busy machine. */
   public static final List<String> SLOW_TIMING =
       List.of("--heartbeat", "200ms", "--election-timeout", "1s..2s", "--lease", "1s");
 
@@ -40,7 +43,7 @@ public final class ElectionImage implements AutoCloseable {
   private final CompletableFuture<String> messages = new CompletableFuture<>();
 
   /**
-   * What became of a process.
+   * The result of a process that has exited.
    *
    * @param status its exit status
    * @param output the lines of its standard output
@@ -79,7 +82,7 @@ public final class ElectionImage implements AutoCloseable {
     }
   }
 
-  /** Where the build has put the image. */
+  /** Returns the directory of the image that the build has created. */
   public static Path image() {
     Path image = Path.of(System.getProperty("election.image", "target/image")).toAbsolutePath();
     assertTrue(Files.isDirectory(image), () -> "expected the image that the build makes: " + image);
@@ -87,15 +90,17 @@ public final class ElectionImage implements AutoCloseable {
   }
 
   /**
-   * All words of the command. What a shell starts in the background ignores SIGINT, and so does all
-   * that it starts, the build's tests among them: it is given back to the command here.
+   * Returns the complete command line. It restores the default handling of SIGINT, because a
+   * process that a shell starts in the background ignores SIGINT, and so do its descendants,
+   * including the tests of a build.
    */
   public static List<String> words(List<String> arguments) {
     List<String> words = new ArrayList<>(List.of("env", "--default-signal=INT"));
     words.add(image().resolve("bin/election").toString());
     words.addAll(arguments);
     if (!arguments.isEmpty() && arguments.getFirst().equals("run")) {
-      // These processes live for seconds, and a rehearsal takes as long of a processor as a start.
+      // Skip the rehearsal. These processes run for only seconds, and a rehearsal takes as much
+      // processor time as the start.
       words.add(words.indexOf("run") + 1, "--no-rehearsal");
     }
     return words;
@@ -109,7 +114,7 @@ public final class ElectionImage implements AutoCloseable {
     return new ElectionImage(builder.start());
   }
 
-  /** Runs a command to its end. */
+  /** Runs a command and waits until it exits. */
   public static Result run(String... arguments) throws Exception {
     try (ElectionImage command = start(arguments)) {
       return command.awaitEnd();
@@ -120,7 +125,7 @@ public final class ElectionImage implements AutoCloseable {
     return process;
   }
 
-  /** Takes lines of output until one is as wanted. */
+  /** Reads lines of standard output until a line matches {@code wanted}, and returns that line. */
   public String awaitLine(Predicate<String> wanted) throws Exception {
     Optional<String> line = next();
     while (line.isPresent()) {
@@ -137,7 +142,7 @@ public final class ElectionImage implements AutoCloseable {
 
   public Result awaitEnd() throws Exception {
     while (next().isPresent()) {
-      // All lines are taken.
+      // next() collects the remaining lines.
     }
     assertTrue(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS), "the process goes on");
     return new Result(
@@ -153,7 +158,7 @@ public final class ElectionImage implements AutoCloseable {
     return line;
   }
 
-  /** Sends a signal that Java has no method for. */
+  /** Sends a signal with the {@code kill} command, because Java has no method for most signals. */
   public static void signal(String name, long pid) throws Exception {
     Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid)).inheritIO().start();
     assertEquals(0, kill.waitFor(), "kill -" + name);

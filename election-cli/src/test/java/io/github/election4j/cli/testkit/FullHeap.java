@@ -21,14 +21,15 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * A process whose heap fills around a member: that of the command, or that of a program with the
- * library.
+ * A process that fills its heap while a member runs. The member is run either by the command or
+ * through the library.
  *
- * <p>It lies in a package that no module has, so that an image can run it from the class path.
+ * <p>This class is in a package that belongs to no module, so that an image can run it from the
+ * class path.
  */
 public final class FullHeap {
 
-  /** What the log of a program says when its leadership has ended. */
+  /** The message that appears in the log when the embedded member loses its leadership. */
   public static final String LOSS = "a listener failed, on purpose";
 
   private static final String COMMAND = "io.github.election4j.cli.Main";
@@ -36,13 +37,19 @@ public final class FullHeap {
   private static final int MIN_BYTES = 16;
   private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
 
-  /** Longer than a lease, and than the thread of the log waits for a line. */
+  /**
+   * How long the heap stays full. This is longer than a lease, and longer than the logging thread
+   * waits for a line.
+   */
   private static final long FULL_NANOS = Duration.ofSeconds(12).toNanos();
 
   /** Shorter than the timeout of the test, so that a failure shows what this process has logged. */
   private static final long TIMEOUT_NANOS = Duration.ofSeconds(40).toNanos();
 
-  /** What fills the heap: each holds the one before. */
+  /**
+   * The objects that fill the heap. Each block references the previous block, so that none is
+   * garbage collected.
+   */
   private record Block(byte[] bytes, Object before) {}
 
   private final AtomicBoolean full = new AtomicBoolean();
@@ -50,10 +57,11 @@ public final class FullHeap {
   private FullHeap() {}
 
   /**
-   * Runs one of the two.
+   * Runs the command or an embedded member, depending on the arguments.
    *
-   * @param arguments either a file whose appearance fills the heap and the words of the command, or
-   *     the folder of a record and the address of a member that is alone
+   * @param arguments for the command, a file whose creation triggers the filling of the heap,
+   *     followed by the command's arguments; for an embedded member, the state directory and the
+   *     address of the only member
    */
   public static void main(String[] arguments) throws Exception {
     List<String> words = Arrays.asList(arguments);
@@ -82,8 +90,9 @@ public final class FullHeap {
   }
 
   private void embedded(Path folder, String address) throws Exception {
-    // A JDK class whose initialisation meets a full heap stays unusable. Any real program has
-    // printed a record long before.
+    // Initialize the JDK classes behind a record's toString now, because a class whose
+    // initialization fails on a full heap stays unusable. A real application has used these classes
+    // long before.
     Objects.requireNonNull(new Block(new byte[0], "").toString());
     AtomicBoolean logged = watchLog();
     Election election = start(folder, address);
@@ -97,15 +106,17 @@ public final class FullHeap {
     System.out.println(
         led + " " + election.isLeader() + " " + election.status().failure().orElse("well"));
     election.close();
-    // The first loss may have come while the heap was full, when no listener can throw.
+    // Cause a second loss of leadership. The first loss may have happened while the heap was full,
+    // when the listener could not create its exception.
     try (Election again = start(folder, address)) {
       await(TIMEOUT_NANOS, again::isLeader);
     }
-    // A close waits for the log for 100 ms only, which a busy machine may not give its thread.
+    // close waits only 100 ms for the log, and on a busy machine the logging thread may not run
+    // within that time.
     await(TIMEOUT_NANOS, logged::get);
   }
 
-  /** Returns whether {@link #LOSS} has been written. */
+  /** Returns a flag that is set when {@link #LOSS} is written to standard error. */
   private static AtomicBoolean watchLog() {
     AtomicBoolean logged = new AtomicBoolean();
     PrintStream original = System.err;
@@ -128,14 +139,17 @@ public final class FullHeap {
         .start();
   }
 
-  /** The member warns of it, and its log must still take that. */
+  /**
+   * Throws when the leadership is lost. The member then logs a warning, which proves that its log
+   * still works.
+   */
   private static void failAtTheLoss(Instant at, ElectionEvent event) {
     if (event instanceof ElectionEvent.LeadershipLost) {
       throw new IllegalStateException(LOSS);
     }
   }
 
-  /** Takes no memory of its own. */
+  /** Waits for the condition, for at most {@code nanos}, without allocating memory. */
   private static void await(long nanos, BooleanSupplier condition) {
     long start = System.nanoTime();
     while (!condition.getAsBoolean() && System.nanoTime() - start < nanos) {
@@ -147,7 +161,9 @@ public final class FullHeap {
     return election.status().role() == Role.FAILED;
   }
 
-  /** Takes what there is, and what others give back, down to the smallest piece. */
+  /**
+   * Allocates all free memory, including memory that other threads release, in ever smaller blocks.
+   */
   private void fill() {
     Object last = this;
     int bytes = MAX_BYTES;

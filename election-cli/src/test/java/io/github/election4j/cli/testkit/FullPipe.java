@@ -10,13 +10,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Starts a process whose output goes to a named pipe that is full before it begins and that nobody
- * reads, on a single processor. The process holds both ends of the pipe, so that it is never told
- * that its reader is gone.
+ * Starts a process on a single processor, with its output redirected to a named pipe that is
+ * already full and that nobody reads. The process holds both ends of the pipe, so a write blocks
+ * instead of failing with a broken pipe.
  */
 public final class FullPipe {
 
-  /** What goes there, as a shell writes it. */
+  /** The streams that are redirected to the pipe, each with its shell redirection. */
   public enum Unread {
     OUTPUT(">&3"),
     MESSAGES("2>&3"),
@@ -29,7 +29,7 @@ public final class FullPipe {
     }
   }
 
-  /** In blocks as long as they fit, then by single bytes: not even a short line finds room. */
+  /** Fills the pipe with blocks and then with single bytes, so that not even a short line fits. */
   private static final String FILL =
       """
       mkfifo "$0" && exec 3<>"$0"
@@ -41,11 +41,11 @@ public final class FullPipe {
   private FullPipe() {}
 
   /**
-   * The process, not started yet.
+   * Returns a builder for the process.
    *
-   * @param pipe where to make the pipe
-   * @param unread what goes there
-   * @param words all words of the process
+   * @param pipe the path at which to create the pipe
+   * @param unread the streams to redirect to the pipe
+   * @param words the complete command line
    */
   public static ProcessBuilder process(Path pipe, Unread unread, List<String> words) {
     String script = FILL + "exec taskset -c 0 \"$@\" " + unread.redirection;

@@ -26,9 +26,9 @@ import java.util.regex.Pattern;
  * Compares output with the named entries of {@code command.txt}, the only place in the tests that
  * has the wording of messages. Loopback ports and temporary folders are masked.
  *
- * <p>With {@code -Dgolden.update}, each test that runs writes its entries and leaves the others
- * alone, so those of thorough tests need {@code -Pthorough}. An unused entry stays until it is
- * deleted by hand.
+ * <p>With {@code -Dgolden.update}, each test that runs writes its own entries and leaves the other
+ * entries unchanged. Updating the entries of thorough tests therefore needs {@code -Pthorough}. An
+ * unused entry stays until it is deleted by hand.
  */
 public final class Golden {
 
@@ -39,7 +39,10 @@ public final class Golden {
   private static final boolean UPDATE = Boolean.getBoolean("golden.update");
   private static final String HEADING = "=== ";
 
-  /** An update cannot know which text to wait for, and takes the one so long after the first. */
+  /**
+   * During an update there is no expected text to wait for, so the text is recorded this long after
+   * the first output.
+   */
   private static final Duration SETTLING_TIME = Duration.ofSeconds(3);
 
   private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:\\d{5}");
@@ -47,7 +50,7 @@ public final class Golden {
 
   private Golden() {}
 
-  /** Fails unless the text is that of the entry. */
+  /** Fails unless {@code text} equals the entry {@code name}. */
   public static void assertWording(String name, String text) {
     if (UPDATE) {
       write(escape(name), mask(text));
@@ -56,7 +59,10 @@ public final class Golden {
     }
   }
 
-  /** Polls until the text is that of the entry, for output that depends on a changing cluster. */
+  /**
+   * Polls until {@code text} equals the entry {@code name}. Use this for output that depends on a
+   * changing cluster.
+   */
   public static void awaitWording(String name, Supplier<String> text) {
     AtomicReference<String> latest = new AtomicReference<>("");
     Supplier<String> poll = () -> latest.updateAndGet(before -> mask(text.get()));
@@ -107,7 +113,10 @@ public final class Golden {
     return entries;
   }
 
-  /** The file lock excludes the other forks of the build, but not the threads of this one. */
+  /**
+   * Writes one entry. The method is synchronized because the file lock excludes the other forks of
+   * the build, but not other threads of this JVM.
+   */
   private static synchronized void write(String name, String text) {
     try (FileChannel file =
         FileChannel.open(FILE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {

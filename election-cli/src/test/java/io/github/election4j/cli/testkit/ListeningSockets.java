@@ -12,20 +12,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The sockets of TCP on which processes listen, as Linux shows them. */
+/** Finds the TCP sockets on which processes listen, from Linux's {@code /proc}. */
 public final class ListeningSockets {
 
   private static final Path PROCESSES = Path.of("/proc");
 
   private ListeningSockets() {}
 
-  /** Each by its name among the descriptors of its process. */
+  /** Returns the listening sockets of the processes, each in the form {@code socket:[inode]}. */
   public static Set<String> of(List<Long> processes) throws IOException {
     Set<String> listening = new TreeSet<>();
     for (String table : List.of("tcp", "tcp6")) {
       for (String line : Files.readAllLines(PROCESSES.resolve("self/net").resolve(table))) {
         List<String> words = List.of(line.strip().split(" +", -1));
-        // The fourth is the state, and the tenth the number.
+        // The fourth column is the state, where 0A means listening. The tenth column is the inode.
         if (words.size() > 9 && words.get(3).equals("0A")) {
           listening.add("socket:[" + words.get(9) + "]");
         }

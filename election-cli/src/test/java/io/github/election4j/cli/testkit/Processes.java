@@ -11,7 +11,7 @@ public final class Processes {
 
   private Processes() {}
 
-  /** Waits for the end of a process, also if its parent has not taken note of it. */
+  /** Waits until a process has exited, even if its parent has not reaped it yet. */
   public static void awaitEnd(long pid) {
     Await.until("process %d has ended".formatted(pid), () -> !isRunning(pid));
   }

@@ -34,14 +34,20 @@ public final class Replicas implements AutoCloseable {
   private final List<String> listed = new CopyOnWriteArrayList<>();
   private final List<Election> running = new ArrayList<>();
 
-  /** Of a fixed size, so that it does not look like a leak. */
+  /**
+   * The ports that were already returned. The set has a fixed size, so that it does not look like a
+   * memory leak.
+   */
   private final BitSet usedPorts = new BitSet(1 << 16);
 
   public Replicas(Setup setup) {
     this.setup = setup;
   }
 
-  /** Lists so many addresses that no replica has had, and then starts a replica at each. */
+  /**
+   * Adds {@code count} new addresses to the replica list, and then starts a replica at each
+   * address.
+   */
   public List<Election> start(int count) throws IOException {
     List<String> addresses = new ArrayList<>();
     while (addresses.size() < count) {
@@ -65,7 +71,7 @@ public final class Replicas implements AutoCloseable {
     return started;
   }
 
-  /** A free address that this has never returned before. */
+  /** Returns a free address that this method has not returned before. */
   public String newAddress() throws IOException {
     while (true) {
       int port = FreePorts.next();
@@ -76,7 +82,7 @@ public final class Replicas implements AutoCloseable {
     }
   }
 
-  /** Closes a replica, and then takes it from the list. */
+  /** Closes a replica, and then removes it from the replica list. */
   public void stop(Election replica) {
     String address = replica.status().memberId();
     replica.close();
@@ -88,7 +94,7 @@ public final class Replicas implements AutoCloseable {
     return List.copyOf(listed);
   }
 
-  /** The oldest first. */
+  /** Returns the running replicas, oldest first. */
   public List<Election> all() {
     return List.copyOf(running);
   }
@@ -98,7 +104,10 @@ public final class Replicas implements AutoCloseable {
     return awaitSettled(running.size());
   }
 
-  /** The same for so many of the replicas. */
+  /**
+   * Waits until exactly {@code members} replicas are members and agree on that, and returns their
+   * active leader.
+   */
   public Election awaitSettled(int members) {
     AtomicReference<Optional<Election>> found = new AtomicReference<>(Optional.empty());
     Await.until(

@@ -14,35 +14,39 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Runs commands as the pages show them, with the command of the built image on the path. */
+/** Runs shell commands from the manual, with the command of the built image on the {@code PATH}. */
 public final class Shell {
 
-  /** The options of a JVM that lives for seconds, as all of the build's have them. */
+  /** The file with the JVM options that the build uses for short-lived JVMs. */
   private static final Path QUICK = Path.of("..", ".mvn", "quick.options").toAbsolutePath();
 
   /**
-   * The subcommands that query members, with a default timeout of a second: a busy machine may need
-   * that for the first connection of a new process alone, each time that the command is repeated. A
-   * second timeout would be refused.
+   * Matches a subcommand that queries members, so that it can be given a longer timeout. The
+   * default is a second, and on a busy machine every new process may need that long just to
+   * connect. A command that already has {@code --timeout} does not match, because a repeated option
+   * would be refused.
    */
   private static final Pattern QUERY =
       Pattern.compile("\\belection (status|health|resign)\\b(?![^\\n;|]*--timeout)");
 
   private final Path folder;
 
-  /** Runs them in a folder, where it leaves two files. */
+  /**
+   * Creates a shell that runs commands in {@code folder}, where it writes the files {@code output}
+   * and {@code messages}.
+   */
   public Shell(Path folder) {
     this.folder = folder;
   }
 
-  /** Runs a block of commands, all of which succeed, and gives what they write to their output. */
+  /** Runs a block of commands and returns their standard output. Fails if any command fails. */
   public String run(String commands) throws Exception {
     ProcessBuilder builder = new ProcessBuilder("sh", "-eu", "-c", withLongTimeouts(commands));
     builder.directory(folder.toFile());
     String tools = Path.of(System.getProperty("java.home"), "bin").toString();
     String image = ElectionImage.image().resolve("bin").toString();
     builder.environment().merge("PATH", tools + ":" + image, (path, first) -> first + ":" + path);
-    // The tools note that they have read this, but not on their output.
+    // A JVM reports that it has picked up this variable, but not on standard output.
     builder.environment().put("JAVA_TOOL_OPTIONS", "'-XX:VMOptionsFile=%s'".formatted(QUICK));
     builder.redirectError(folder.resolve("messages").toFile());
     builder.redirectOutput(folder.resolve("output").toFile());

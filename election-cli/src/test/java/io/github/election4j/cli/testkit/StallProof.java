@@ -17,8 +17,9 @@ import java.time.Duration;
 public final class StallProof {
 
   /**
-   * The lease and the timeouts are longer than a stall. A bootstrap with all initial members and a
-   * hand-over do not wait for them, but a failover and a bootstrap of replicas take 6 s or more.
+   * A timing whose lease and timeouts are longer than a stall. A bootstrap with all initial members
+   * and a hand-over do not wait for these timeouts, but a failover and a bootstrap of replicas take
+   * 6 s or more.
    */
   public static final Timing TIMING =
       new Timing(

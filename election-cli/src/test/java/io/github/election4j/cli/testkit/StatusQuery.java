@@ -12,8 +12,8 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Queries a member like the command, but within the test: a test polls often, and a process for
- * each query would cost more than the tested member.
+ * Queries a member's status from within the test's JVM. Tests poll often, and a new process for
+ * each query would use more processor time than the tested member.
  */
 public final class StatusQuery {
 
@@ -21,7 +21,7 @@ public final class StatusQuery {
 
   private StatusQuery() {}
 
-  /** Whether the member at an address, of the group that has no other name, is an active leader. */
+  /** Returns whether the member at {@code address} is an active leader of the default group. */
   public static boolean leads(String address) {
     try {
       Reply reply = SocketTransport.ask(address, "default", new StatusRequest(), TIMEOUT);

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** A full pipe: a writer waits until somebody reads. */
+/** Imitates a full pipe: every write blocks until {@link #read} is called. */
 public final class UnreadStream extends OutputStream {
 
   private final CountDownLatch met = new CountDownLatch(1);
@@ -33,23 +33,23 @@ public final class UnreadStream extends OutputStream {
         read.await();
         unread = false;
       } catch (InterruptedException noReader) {
-        // As it is with a pipe: that does not help.
+        // Keep waiting, because an interrupt does not end a blocked write to a real pipe either.
       }
     }
     written.write(bytes, offset, length);
   }
 
-  /** Waits until somebody stands still. */
+  /** Waits until a thread has begun to write. */
   public void awaitWriter() throws InterruptedException {
     assertTrue(met.await(60, TimeUnit.SECONDS), "nobody writes");
   }
 
-  /** Reads on from now on. */
+  /** Unblocks all current and future writes. */
   public void read() {
     read.countDown();
   }
 
-  /** All that could be written. */
+  /** Returns everything that has been written so far. */
   public String text() {
     return written.toString(StandardCharsets.UTF_8);
   }
