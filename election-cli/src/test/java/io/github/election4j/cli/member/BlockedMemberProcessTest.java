@@ -31,11 +31,11 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three processes on one processor. All times are {@code blocked.scale} times as long as the
- * defaults, so that a busy machine does not cost a leader its lease; {@code -Dblocked.scale=1
- * -Dblocked.seconds=60 } measures the defaults.
+ * Runs three processes on one processor. The timeouts are {@code blocked.scale} times as long as
+ * those of the timing {@code local}, so that the leader keeps its lease on a busy machine. {@code
+ * -Dblocked.scale=1 -Dblocked.seconds=60} measures the unscaled timeouts.
  */
-@DisplayName("With a task, a listener, all virtual threads, the log and the output blocked,")
+@DisplayName("Members whose task, listener, virtual threads, log and output are blocked")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class BlockedMemberProcessTest {
@@ -54,7 +54,9 @@ class BlockedMemberProcessTest {
   }
 
   @Test
-  @DisplayName("the leader leads on; killed, another one is active")
+  @DisplayName(
+      "With tasks, listeners, virtual threads and output blocked, the leader stays active, and is"
+          + " replaced after it is killed")
   void leadsOn() throws Exception {
     startAll();
     Await.until("all are blocked", () -> ids().stream().allMatch(id -> notes(id).size() > 1));
@@ -106,7 +108,8 @@ class BlockedMemberProcessTest {
     for (String id : List.of("a", "b", "c")) {
       List<String> words = new ArrayList<>();
       words.add(ElectionImage.image().resolve("bin/java").toString());
-      // A small container has one carrier of virtual threads; more would only have to be blocked.
+      // Use one carrier for virtual threads, as in a small container. With more carriers, the test
+      // would only have to block them all.
       words.add("-Djdk.virtualThreadScheduler.parallelism=1");
       words.add("-Djdk.virtualThreadScheduler.maxPoolSize=1");
       words.addAll(List.of("-cp", testClasses(), BlockedMember.class.getName(), id));
@@ -126,7 +129,7 @@ class BlockedMemberProcessTest {
     return folder.resolve("note-" + id);
   }
 
-  /** Lines that are written whole. */
+  /** Returns the lines that the member has written to its notes file. */
   private List<String> notes(String id) {
     try {
       return Files.exists(note(id)) ? Files.readAllLines(note(id)) : List.of();

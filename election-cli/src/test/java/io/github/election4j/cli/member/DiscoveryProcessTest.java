@@ -29,10 +29,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Processes that find one another behind a name: design, section 5 rule 16. The name service is a
- * file, which the JDK reads anew for each look-up.
+ * Tests processes that discover each other through a DNS name (design, section 5 rule 16). A hosts
+ * file replaces DNS, and the JDK reads that file again for each lookup.
  */
-@DisplayName("Processes that expect each other")
+@DisplayName("Discovery with --expect and --discover")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs all of 127.0.0.0/8 to be this machine")
 @Tag("thorough")
 class DiscoveryProcessTest {
@@ -52,7 +52,10 @@ class DiscoveryProcessTest {
     processes.forEach(ElectionImage::close);
   }
 
-  /** Makes the name lead to the first so many processes; each has a name of its own at once. */
+  /**
+   * Makes the name {@code web} resolve to the first {@code processesThere} processes. The
+   * individual name of each process always resolves.
+   */
   private void publish(int processesThere, int firstAddress) throws IOException {
     List<String> lines =
         IntStream.range(0, 4)
@@ -90,7 +93,10 @@ class DiscoveryProcessTest {
     return process;
   }
 
-  /** Asked by somebody who does not use the name service. */
+  /**
+   * Returns whether {@code election status} succeeds. It is given the members' IP addresses, so it
+   * does not depend on the hosts file.
+   */
   private boolean agree(int firstAddress) throws Exception {
     List<String> words = new ArrayList<>(List.of("status", "--timeout", "10s"));
     for (int number = 0; number < 3; number++) {
@@ -122,8 +128,8 @@ class DiscoveryProcessTest {
 
   @Test
   @DisplayName(
-      "bootstrap one cluster once the name leads to all, take in who comes later, and find their"
-          + " cluster again when all are started anew at other addresses")
+      "Processes with --discover bootstrap one cluster once DNS lists them all, and form it again"
+          + " after a restart at other addresses")
   void bootstrapAndFindAgain() throws Exception {
     bootstrapAndEnd();
     publish(3, 21);

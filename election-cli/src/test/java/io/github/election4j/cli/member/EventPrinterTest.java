@@ -34,12 +34,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The printer of events")
+@DisplayName("The event printer")
 class EventPrinterTest {
 
   private static final Instant AT = Instant.parse("2026-01-31T09:05:00.000125Z");
 
-  /** A leadership of member a, with everything else that can happen. */
+  /** The events of one leadership of member a, mixed with the other kinds of events. */
   private static final List<ElectionEvent> EVENTS =
       List.of(
           new ElectionEvent.Started(6, Role.FOLLOWER),
@@ -58,7 +58,8 @@ class EventPrinterTest {
 
   @Test
   @DisplayName(
-      "writes JSON lines with time, member, group, event, term, leader and role as they were then")
+      "The event printer writes each event as a JSON line with the time, member, group, term,"
+          + " leader and role at that moment")
   void writesJson() {
     String start =
         "{\"at\":\"2026-01-31T09:05:00.000125Z\",\"member\":\"a\",\"node\":\"a\",\"group\":\"g\",\"event\":";
@@ -90,14 +91,16 @@ class EventPrinterTest {
   }
 
   @Test
-  @DisplayName("writes sentences for people, and leaves warnings to the log")
+  @DisplayName(
+      "In text mode, the event printer writes sentences, and omits warnings because the log has"
+          + " them")
   void writesSentences() {
 
     assertWording("events: a leadership", String.join("\n", print(false, EVENTS)));
   }
 
   @Test
-  @DisplayName("reports whom a follower follows")
+  @DisplayName("The event printer reports which leader a follower follows")
   void namesTheLeaderOfAFollower() {
     ElectionEvent elected =
         new ElectionEvent.LeaderElected(3, Optional.of(new Leader("b", "h:2", 3)));
@@ -105,7 +108,7 @@ class EventPrinterTest {
   }
 
   @Test
-  @DisplayName("writes lines that are read back as the same event")
+  @DisplayName("Each JSON line of the event printer can be parsed back into the same event")
   void isReadBack() {
     for (String line : print(true, EVENTS)) {
       assertEquals(line, EventLine.fromJson(line).toJson());
@@ -113,7 +116,8 @@ class EventPrinterTest {
   }
 
   @Test
-  @DisplayName("reports the end, and why the member failed")
+  @DisplayName(
+      "EventPrinter.stopped completes with the reason for the failure when the member stops")
   void reportsTheEnd() {
     EventPrinter printer = printer(new ByteArrayOutputStream(), true);
     printer.onEvent(AT, new ElectionEvent.Started(0, Role.FOLLOWER));
@@ -125,8 +129,8 @@ class EventPrinterTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @DisplayName(
-      "waits for no reader: it reports each gain, loss and the end, and how many others it left"
-          + " out")
+      "With unread output, the event printer keeps each leadership change and the stop, and drops"
+          + " and counts other events")
   void leavesOut(boolean json) throws Exception {
     UnreadStream unread = new UnreadStream();
     EventPrinter printer = printer(unread, json);
@@ -173,7 +177,7 @@ class EventPrinterTest {
   }
 
   @Test
-  @DisplayName("refuses to read lines that are no event")
+  @DisplayName("EventLine.fromJson refuses a line that is not a valid event")
   void refusesOtherLines() {
     String line = print(true, EVENTS).get(0);
     for (String other :
@@ -191,7 +195,7 @@ class EventPrinterTest {
   }
 
   @Test
-  @DisplayName("reports what becomes of the program that runs while the member leads")
+  @DisplayName("The event printer reports the start and the exit of the leader's program")
   void reportsTheProgram() {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     ByteArrayOutputStream json = new ByteArrayOutputStream();
@@ -224,7 +228,8 @@ class EventPrinterTest {
   }
 
   @Test
-  @DisplayName("gives a leadership the lease of the times in force")
+  @DisplayName(
+      "The leadership-gained event contains the lease of the timing that is currently in force")
   void stretchedLease() {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     EventPrinter printer = printer(output, true);

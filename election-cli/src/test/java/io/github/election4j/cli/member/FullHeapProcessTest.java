@@ -23,12 +23,12 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("When the heap is full")
+@DisplayName("A member whose heap is full")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class FullHeapProcessTest {
 
-  /** How the virtual machine ends a process without memory. */
+  /** The exit status of a JVM that terminates because it is out of memory. */
   private static final int NO_MEMORY = 3;
 
   private static final List<String> HEAP = List.of("-Xms24m", "-Xmx24m");
@@ -60,7 +60,9 @@ class FullHeapProcessTest {
   }
 
   @Test
-  @DisplayName("the command ends, and a supervisor can start it again with the record it had")
+  @DisplayName(
+      "The command exits when its heap is full, and leads a higher term after a restart with the"
+          + " same state directory")
   void command() throws Exception {
     List<String> run = new ArrayList<>(List.of("run", "--id", "a", "--member", "a=" + address));
     run.addAll(List.of("--json", "--state", folder.resolve("state").toString()));
@@ -85,7 +87,9 @@ class FullHeapProcessTest {
   }
 
   @Test
-  @DisplayName("a program's member works on or fails, reports which, and still writes to the log")
+  @DisplayName(
+      "After the heap was full, an embedded member either leads again or reports its failure, and"
+          + " logging still works")
   void library() throws Exception {
     try (ElectionImage program =
         start(

@@ -35,13 +35,16 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("A program that is to run on one of three members")
+@DisplayName("A leader's program in a cluster of three members")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class LeaderProgramClusterProcessTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(ElectionImage.TIMEOUT_SECONDS);
 
-  /** Programs do not say that they have run: one looks again. */
+  /**
+   * The polling interval. The test must poll, because it is not notified when a program has written
+   * its note.
+   */
   private static final Duration GLANCE = Duration.ofMillis(20);
 
   /** Slow enough for a busy machine, and fast enough for a test that waits for a lease to end. */
@@ -53,7 +56,7 @@ class LeaderProgramClusterProcessTest {
   private final Map<String, Process> processes = new HashMap<>();
   private LocalCluster cluster;
 
-  /** One run of the program, as it was noted by the program itself. */
+  /** One run of the program, as the program itself recorded it in the notes file. */
   private record Note(String id, long term, long pid) {}
 
   @BeforeEach
@@ -84,7 +87,9 @@ class LeaderProgramClusterProcessTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("runs on the leader alone, and moves when an operator transfers or ends the tenure")
+  @DisplayName(
+      "The program runs only on the leader, and moves with the leadership after election transfer"
+          + " and election resign")
   void movesWithTheLeadership() throws Exception {
     Note first = awaitProgram(cluster.running(), 0);
     String other = others(first.id()).iterator().next();
@@ -103,7 +108,8 @@ class LeaderProgramClusterProcessTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("ends when its member is killed, and when its member is stopped for too long")
+  @DisplayName(
+      "The leader's program is terminated when its member is killed, or is paused for too long")
   void endsWithItsMember() throws Exception {
     Note killed = awaitProgram(cluster.running(), 0);
     cluster.kill(killed.id());
@@ -128,20 +134,26 @@ class LeaderProgramClusterProcessTest {
     return others;
   }
 
-  /** Waits until these members agree on a later leader whose program has noted its term. */
+  /**
+   * Waits until {@code members} agree on a leader with a term above {@code after}, and that
+   * leader's program has written its note.
+   */
   private Note awaitProgram(Set<String> members, long after) throws Exception {
     return awaitProgram(members, tenure -> tenure.term() > after);
   }
 
-  /** The same for a certain leader: a busy machine may lose the one that is asked to go, first. */
+  /**
+   * Waits for the program of a specific leader. On a busy machine, another member may lead before
+   * the transfer takes effect.
+   */
   private Note awaitProgramOf(String leader, long after) throws Exception {
     return awaitProgram(
         cluster.running(), tenure -> tenure.leader().equals(leader) && tenure.term() > after);
   }
 
   /**
-   * A busy machine may lose a leader before its program has noted anything: what counts is who
-   * leads now.
+   * Waits for the note of the current leader's program. On a busy machine, an earlier leader may
+   * lose its lease before its program has written a note.
    */
   private Note awaitProgram(Set<String> members, Predicate<Tenure> wanted) throws Exception {
     long start = System.nanoTime();

@@ -37,7 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A test that depends on a prompt process locks the processors, so no other test runs beside it.
+ * A test that is sensitive to delays takes the lock {@code processors} exclusively, so that it runs
+ * alone.
  */
 @DisplayName("A program that a member runs while it leads")
 @Tag("thorough")
@@ -61,12 +62,14 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("writes to standard output as it likes, reads nothing, and its status is passed on")
+  @DisplayName(
+      "The leader's program writes to standard output, gets an empty input, and its exit status"
+          + " becomes the command's exit status")
   void passesOn() throws Exception {
     ElectionImage.Result result =
         run("echo $ELECTION_ID $ELECTION_GROUP $ELECTION_TERM; cat; exit 7");
     assertEquals(7, result.status());
-    // More than one if the machine was so busy that the lease was lost.
+    // There are several lines if the lease expired on a busy machine and the program ran again.
     assertTrue(
         !result.output().isEmpty()
             && result.output().stream().allMatch(line -> line.matches("only default \\d+")),
@@ -77,7 +80,9 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("is reported among the events, with its process and its status")
+  @DisplayName(
+      "The events include the start of the leader's program with its process id, and its exit"
+          + " with its status")
   @ResourceLock("processors")
   void events() throws Exception {
     ElectionImage.Result result = run("true", "--json");
@@ -94,7 +99,7 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("that cannot be started ends the member with status 127")
+  @DisplayName("The member exits with status 127 if the leader's program cannot be started")
   void cannotStart() throws Exception {
     member.addAll(List.of("--", folder.resolve("absent").toString()));
     ElectionImage.Result result = ElectionImage.run(member.toArray(String[]::new));
@@ -106,7 +111,9 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("runs again in a later term with --restart, and ends with the member")
+  @DisplayName(
+      "With --restart, a program that exits runs again in a later term, until the member is"
+          + " terminated")
   void restart() throws Exception {
     try (ElectionImage election = start("echo run $ELECTION_TERM", "--restart")) {
       long first = termOf(election.awaitLine(line -> line.startsWith("run ")));
@@ -119,7 +126,8 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "that fails runs again with --restart, after a back-off that doubles and is reported")
+      "With --restart, a program that fails runs again after a back-off, which doubles and is"
+          + " reported")
   void backOff() throws Exception {
     try (ElectionImage election = start("echo run $ELECTION_TERM; exit 3", "--restart")) {
       for (int run = 0; run < 3; run++) {
@@ -133,7 +141,9 @@ class LeaderProgramProcessTest {
 
   @ParameterizedTest
   @CsvSource({"TERM, 'trap \"\" TERM; '", "INT, ''"})
-  @DisplayName("is dead, by force if need be, before the member ends on a signal")
+  @DisplayName(
+      "On SIGTERM or SIGINT, the member terminates its program, by force if necessary, before it"
+          + " exits")
   @ResourceLock("processors")
   void endsWithTheMember(String signal, String trap) throws Exception {
     String script = trap + "echo pid $$; while :; do sleep 1; done";
@@ -147,10 +157,13 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("ends with the supervisor between it and the member, and the member ends as well")
+  @DisplayName(
+      "If the supervisor process is killed, the member terminates the program and exits with"
+          + " status 1")
   void supervisorKilled() throws Exception {
     try (ElectionImage election = start("exec sleep 1000", "--json")) {
-      // Before the member has said so it does not know which process it has to end.
+      // Wait for this event, because until then the member does not have the id of the process that
+      // it must terminate.
       String started = election.awaitLine(line -> line.contains(EventKind.PROGRAM_STARTED.word()));
       long pid = Long.parseLong(EventLine.fromJson(started).details().get("pid"));
       ProcessHandle supervisor = election.process().children().findFirst().orElseThrow();
@@ -161,7 +174,9 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("is ended by the member when the supervisor between them was stopped")
+  @DisplayName(
+      "If the supervisor process is paused, the member terminates both the program and the"
+          + " supervisor when it exits")
   void supervisorStopped() throws Exception {
     try (ElectionImage election = start("exec sleep 1000", "--json", "--grace", "100ms")) {
       String started = election.awaitLine(line -> line.contains(EventKind.PROGRAM_STARTED.word()));
@@ -169,7 +184,7 @@ class LeaderProgramProcessTest {
       ProcessHandle supervisor = election.process().children().findFirst().orElseThrow();
       ElectionImage.signal("STOP", supervisor.pid());
       election.process().destroy();
-      // 1 if the member had not come to close when it ended the supervisor.
+      // The status is 1 if the member killed the supervisor before the member had begun to close.
       assertTrue(election.awaitEnd().status() <= 1);
       assertTrue(!Processes.isRunning(pid));
       assertTrue(!Processes.isRunning(supervisor.pid()));
@@ -177,7 +192,9 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("opens no port to be told of: the member listens where it says, and nowhere else")
+  @DisplayName(
+      "A member that runs a program listens on only one TCP port, and its child processes listen"
+          + " on none")
   void noOtherPort() throws Exception {
     try (ElectionImage election = start("exec sleep 1000", "--json")) {
       election.awaitLine(line -> line.contains(EventKind.PROGRAM_STARTED.word()));
@@ -188,11 +205,13 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("shares its output with events of which each has a line of its own, as its lines do")
+  @DisplayName(
+      "With --json, the events and the program's output share standard output without mixing"
+          + " within a line")
   void wholeLines() throws Exception {
     String script = "echo '{\"own\":1}'; printf '{\"half\":'; sleep 0.2; printf '2}'";
     List<String> output = run(script, "--json").output();
-    // A strict reader of JSON lines finds nothing else, and no empty line.
+    // Every line must be a JSON object, and no line may be empty.
     output.forEach(Json::readFlat);
     assertTrue(output.containsAll(List.of("{\"own\":1}", "{\"half\":2}")), output::toString);
     int half = output.lastIndexOf("{\"half\":2}");
@@ -204,7 +223,8 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("finds variables whose names a shell does not know")
+  @DisplayName(
+      "The leader's program inherits environment variables whose names are not valid in a shell")
   void inheritsEnvironment() throws Exception {
     member.addAll(List.of("--", "env"));
     ProcessBuilder builder = new ProcessBuilder(ElectionImage.words(member));
@@ -219,13 +239,15 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("runs once for each group that the member leads, and stays in the others")
+  @DisplayName(
+      "The program runs once for each group that the member leads, and its exit in one group does"
+          + " not affect the other group")
   void oncePerGroup() throws Exception {
     String script = "echo run $ELECTION_GROUP; test $ELECTION_GROUP = x || exec sleep 1000";
     try (ElectionImage election = start(script, "--group", "x", "--group=y", "--restart")) {
       Set<String> seen = new TreeSet<>();
       election.awaitLine(line -> seen.add(line) && seen.containsAll(List.of("run x", "run y")));
-      // That of one group has ended, and is run again. The other goes on.
+      // The program of group x has exited and is restarted. The program of group y keeps running.
       election.awaitLine("run x"::equals);
       election.process().destroy();
       ElectionImage.Result result = election.awaitEnd();
@@ -234,7 +256,10 @@ class LeaderProgramProcessTest {
     }
   }
 
-  /** Those lines that are events, without their second forms. */
+  /**
+   * Returns the events in the output, without the duplicates that use the former names {@code
+   * command-*}.
+   */
   private static List<EventLine> events(ElectionImage.Result result) {
     return result.output().stream()
         .filter(line -> line.startsWith("{") && !line.contains("\"event\":\"command-"))

@@ -36,10 +36,10 @@ class LeaderProgramSystemProcessTest {
 
   private static final String NAME = "zürich-€";
 
-  /** What a script ends with that cannot do on this machine what it is for. */
+  /** The exit status of a test script that cannot prepare its scenario on this machine. */
   private static final int NOT_HERE = 99;
 
-  /** Gives the member's user a control group of its own, as systemd does by Delegate=yes. */
+  /** Gives the member's user its own control group, as systemd does with {@code Delegate=yes}. */
   private static final String DELEGATION =
       """
       own=$(sed -n 's/^0:://p' /proc/self/cgroup)
@@ -53,13 +53,16 @@ class LeaderProgramSystemProcessTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "C", "xx_XX.UTF-8"})
-  @DisplayName("gets its words unchanged, and writes where it is told to, whatever the locale")
+  @DisplayName(
+      "Non-ASCII arguments of the leader's program and non-ASCII paths arrive unchanged in any"
+          + " locale")
   void locale(String locale) throws Exception {
     List<String> member = member("state-" + NAME);
     member.addAll(
         List.of("--", "sh", "-c", "printf '%s %s' \"$1\" \"${LC_ALL-none}\" > \"$2\"", "sh", NAME));
     member.add(inFolder(NAME));
-    // By a shell, since this process may be in another locale itself.
+    // Start the member through a shell, because the locale of this JVM may be unable to encode the
+    // arguments.
     List<String> words = new ArrayList<>(List.of("sh", "-c", script(locale, member)));
     try (ElectionImage election = ElectionImage.start(new ProcessBuilder(words))) {
       ElectionImage.Result result = election.awaitEnd();
@@ -73,12 +76,18 @@ class LeaderProgramSystemProcessTest {
     assertEquals("lock\nvotes\n", new String(state, StandardCharsets.US_ASCII));
   }
 
-  /** Not as a path: the locale of this process may have none with such a name. */
+  /**
+   * Returns a string instead of a {@link Path}, because the locale of this JVM may be unable to
+   * encode the name.
+   */
   private String inFolder(String name) {
     return folder + "/" + name;
   }
 
-  /** All words in octal, so that no locale between here and there counts. */
+  /**
+   * Returns a script that starts the member. All arguments are written as octal escapes, so that no
+   * locale can change them.
+   */
   private static String script(String locale, List<String> member) {
     StringBuilder script = new StringBuilder("unset LANG LC_ALL LC_CTYPE; ");
     if (!locale.isEmpty()) {
@@ -105,7 +114,9 @@ class LeaderProgramSystemProcessTest {
   }
 
   @Test
-  @DisplayName("finds the options for Java that are in the environment, and nobody tells of them")
+  @DisplayName(
+      "The leader's program inherits JAVA_TOOL_OPTIONS and similar variables, but the command's"
+          + " own JVMs ignore them")
   void javaOptions() throws Exception {
     Map<String, String> options =
         Map.of(
@@ -128,7 +139,8 @@ class LeaderProgramSystemProcessTest {
   }
 
   @Test
-  @DisplayName("leaves no dead processes behind where the command is the first of a container")
+  @DisplayName(
+      "As process 1 of a container, the command leaves no zombie processes of the leader's program")
   void reaps() throws Exception {
     requireNamespaces();
     List<String> member = member("state");
@@ -143,10 +155,13 @@ class LeaderProgramSystemProcessTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"chmod 4755", "setcap cap_net_raw+ep"})
-  @DisplayName("is ended with a child that this system hides, since that has other rights")
+  @DisplayName(
+      "The command terminates a child of the program even if /proc hides that child because it"
+          + " has extra privileges")
   void endsHiddenChild(String rights) throws Exception {
     requireNamespaces();
-    // Both ids of the user and the group would have to be root's to be out of reach.
+    // The member can still signal this child. The child would be out of reach only if its real ids
+    // were root's too.
     String sleep = privileged("sleep", rights);
     List<String> member = member("state");
     member.addAll(List.of("--grace", "1s", "--json", "--", "sh", "-c"));
@@ -158,7 +173,9 @@ class LeaderProgramSystemProcessTest {
   }
 
   @Test
-  @DisplayName("and has a child that became another user's is not said to be over")
+  @DisplayName(
+      "If a child of the program has switched to another user and survives, the command does not"
+          + " report the program as ended")
   void neverForgetsHiddenChild() throws Exception {
     requireNamespaces();
     ElectionImage.Result result = hidden("", memberWithForeignChild());
@@ -171,7 +188,9 @@ class LeaderProgramSystemProcessTest {
   }
 
   @Test
-  @DisplayName("and has a child that became another user's is ended by its control group")
+  @DisplayName(
+      "With a control group, the command terminates a child of the program that has switched to"
+          + " another user")
   void endsForeignChild() throws Exception {
     requireNamespaces();
     ElectionImage.Result result = hidden(DELEGATION, memberWithForeignChild());
@@ -195,8 +214,8 @@ class LeaderProgramSystemProcessTest {
   }
 
   /**
-   * Runs a member as a user that sees only its own processes, until its program and a child of that
-   * sleep and it is asked to end, and counts what is left then, as a user that sees all.
+   * Runs a member as a user who can see only that user's own processes. Sends SIGTERM when the
+   * program and its child are both sleeping, and then counts the remaining processes as root.
    */
   private ElectionImage.Result hidden(String before, List<String> member) throws Exception {
     String script =
@@ -232,7 +251,10 @@ class LeaderProgramSystemProcessTest {
     }
   }
 
-  /** A copy of a program of the system that runs with more rights than who starts it. */
+  /**
+   * Copies a system program, gives the copy extra privileges with the command {@code rights}, and
+   * returns its path.
+   */
   private String privileged(String program, String rights) throws Exception {
     Path original = Path.of("/usr/bin", program);
     assumeTrue(Files.isExecutable(original), program + " is missing");
@@ -265,7 +287,8 @@ class LeaderProgramSystemProcessTest {
   }
 
   private List<String> member(String state) throws Exception {
-    // Another user makes its state below.
+    // The member may run as another user, who must be able to create the state directory in this
+    // folder.
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
     String address = FreePorts.nextAddress();
     List<String> member = new ArrayList<>(List.of("run", "--id", "only"));

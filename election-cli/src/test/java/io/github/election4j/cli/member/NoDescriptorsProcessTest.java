@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class NoDescriptorsProcessTest {
 
-  /** So many connections it can still take when its limit is set. */
+  /** The number of file descriptors that the member can still open after its limit is set. */
   private static final int LEFT = 3;
 
   private static final Path PRLIMIT = Path.of("/usr/bin/prlimit");
@@ -41,7 +41,9 @@ class NoDescriptorsProcessTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("leads on, reports that once, and listens again when it has some")
+  @DisplayName(
+      "A member that runs out of file descriptors keeps leading, warns once, and accepts"
+          + " connections again when some are free")
   void leadsOn() throws Exception {
     assumeTrue(Files.isExecutable(PRLIMIT), PRLIMIT + " is missing");
     int port = FreePorts.next();
@@ -73,7 +75,7 @@ class NoDescriptorsProcessTest {
     }
   }
 
-  /** Holds connections until there is no descriptor left for another one, and lets them go. */
+  /** Opens connections until the member has no file descriptor left, and then closes them. */
   private static void exhaust(long pid, long limit, InetSocketAddress member) throws IOException {
     List<Socket> strangers = new ArrayList<>();
     try {

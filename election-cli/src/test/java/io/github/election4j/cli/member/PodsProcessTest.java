@@ -68,7 +68,9 @@ class PodsProcessTest {
   }
 
   @Test
-  @DisplayName("elects, shows the pods by name, and goes on without the API server")
+  @DisplayName(
+      "Replicas from a list of pods elect a leader, appear by pod name in the status, and fail"
+          + " over while the API server is down")
   void elects() throws Exception {
     for (int pod = 1; pod <= 3; pod++) {
       replicas.add(startIn(pod, "run --json"));
@@ -111,7 +113,7 @@ class PodsProcessTest {
   }
 
   @Test
-  @DisplayName("refuses to run outside of a pod, and a list without a port")
+  @DisplayName("The command refuses a Kubernetes replica list outside a pod, or without a port")
   void refuses() throws Exception {
     for (String subcommand : List.of("run", "status")) {
       ProcessBuilder builder =

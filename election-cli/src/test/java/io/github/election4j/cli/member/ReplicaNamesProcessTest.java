@@ -33,8 +33,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A JVM takes its hosts file and its cache times at its start, so each case is a process. */
-@DisplayName("The command with names in its list of replicas")
+/**
+ * Each case runs in its own process, because a JVM reads the location of its hosts file and its DNS
+ * cache times only once.
+ */
+@DisplayName("The command with DNS names in its replica list")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "reads the host name from /proc")
 @Tag("thorough")
 class ReplicaNamesProcessTest {
@@ -93,7 +96,9 @@ class ReplicaNamesProcessTest {
         "run --replicas localhost:1,127.0.0.1:1",
         "status --all --replicas east:1,west:1"
       })
-  @DisplayName("refuses a list that cannot be right")
+  @DisplayName(
+      "The command exits with status 2 if the names in the replica list are unknown or resolve to"
+          + " unsuitable addresses")
   void refuses(String line) throws Exception {
     Result result = election("", line);
 
@@ -103,7 +108,7 @@ class ReplicaNamesProcessTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"run --replica-address 127.0.0.1", "status --all"})
-  @DisplayName("refuses the machine's host name")
+  @DisplayName("The command refuses a replica list that consists of the machine's own host name")
   void ownHostName(String line) throws Exception {
     Result result = election("", "%s --replicas %s.example:1".formatted(line, hostName));
 
@@ -114,7 +119,8 @@ class ReplicaNamesProcessTest {
   }
 
   @Test
-  @DisplayName("warns an operator of a single loopback address")
+  @DisplayName(
+      "election status warns if the name of the replicas resolves to a single loopback address")
   void warns() throws Exception {
     String list = "west:" + FreePorts.next();
     Result result = election("", "status --all --replicas " + list);
@@ -132,13 +138,16 @@ class ReplicaNamesProcessTest {
     "-Dsun.net.inetaddr.ttl=60, east:1, 41s",
     "-Dsun.net.inetaddr.stale.ttl=10, east:1, 51s"
   })
-  @DisplayName("accepts chosen loopback addresses, and counts the cache that is in force")
+  @DisplayName(
+      "election run accepts deliberate loopback addresses, and includes the JVM's DNS cache time"
+          + " in the default staleness")
   void defaultStaleness(String javaOptions, String replicas, String expected) throws Exception {
     assertEquals(expected, staleness(election(javaOptions, "run --check --replicas " + replicas)));
   }
 
   @Test
-  @DisplayName("raises a staleness below the cache with a warning, except for localhost")
+  @DisplayName(
+      "A staleness below the DNS cache time is raised with a warning, except for localhost")
   void raisedStaleness() throws Exception {
     String line = "run --check --replica-staleness 0ms --replicas ";
     Result raised = election("", line + "east:1");
@@ -154,7 +163,8 @@ class ReplicaNamesProcessTest {
   @Test
   @EnabledIf(value = "hasIpv6", disabledReason = "needs the address ::1")
   @DisplayName(
-      "uses the IPv6 addresses of a name with both families if its own is one, and shows it")
+      "A replica with an IPv6 address uses the IPv6 addresses of a dual-stack name, and text"
+          + " output has its address instead of its id")
   void dualStack() throws Exception {
     int port = FreePorts.next();
     String list = "--replicas both:" + port;

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nothing is started here: {@code RunProcessTest} runs a member of a file. */
+/** These tests start no member. {@code RunProcessTest} starts a member with an options file. */
 @DisplayName("election run --config FILE --check")
 class RunConfigTest {
 
@@ -60,7 +60,9 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("reports what would run, and where each value comes from")
+  @DisplayName(
+      "run --check prints the effective settings and the source of each value, and creates no"
+          + " state directory")
   void listsSettings() throws Exception {
     Path state = folder.resolve("state");
     Files.writeString(
@@ -80,7 +82,9 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("reports all that is wrong at once, with the number of each line, in their order")
+  @DisplayName(
+      "run --check reports all errors of an options file at once, in order and with their line"
+          + " numbers")
   void reportsAllFaults() throws Exception {
     Files.writeString(
         file,
@@ -100,7 +104,8 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("has no key beyond the table of settings that command.md does not name")
+  @DisplayName(
+      "Every key of the options file is in the table of settings or is documented in command.md")
   void isDocumented() throws Exception {
     Matcher sentence = OWN_KEYS.matcher(Files.readString(PAGE));
     assertTrue(sentence.find());
@@ -121,7 +126,7 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("accepts the files that the manual shows for systemd and Kubernetes")
+  @DisplayName("run --check accepts the manual's options files for systemd and Kubernetes")
   void acceptsThePage() throws Exception {
     Path examples = Path.of("..", "module-info-docs", "examples");
     Matcher configMap =
@@ -156,7 +161,9 @@ class RunConfigTest {
         "member = a=h:1, b=[::]:1",
         "expect = 3 discover = web:1"
       })
-  @DisplayName("names what a file has that others than this command would replace or skip")
+  @DisplayName(
+      "run --check reports the error in a malformed entry, such as a path with quotes, a tilde, a"
+          + " variable or a trailing comment")
   void namesOtherForms(String line) throws Exception {
     Files.writeString(file, line + "\n");
     assertEquals(2, check(Map.of(), "--id", "a"));
@@ -166,7 +173,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "reads a file as Windows, web pages and generators write it, and shows paths in full")
+      "run --check accepts a file with a byte order mark, CRLF and non-breaking spaces, and"
+          + " prints absolute paths")
   void readsOrdinaryFiles() throws Exception {
     Files.writeString(
         file,
@@ -178,7 +186,8 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("refuses a file of another kind without showing its content")
+  @DisplayName(
+      "run --check refuses a file that is not an options file, without printing its content")
   void keepsSecrets() throws Exception {
     Files.writeString(file, "SECRET0000000\n".repeat(3) + "s3\ns4\ns5\ns6\ns7\ns8\n");
     assertEquals(2, check(Map.of(), "--id", "a"));
@@ -190,15 +199,16 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("accepts a grace of 15 minutes, and so does the library what follows from it")
+  @DisplayName(
+      "run --check accepts a grace period of 15 minutes, including the library settings that are"
+          + " derived from it")
   void longestGrace() throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = votes\ngrace = 15m\n");
     assertEquals(0, check(Map.of(), "--id", "a", "--", "job"), messages::toString);
   }
 
   @Test
-  @DisplayName(
-      "reports that nobody can send admin commands by TLS where there is none, and goes on")
+  @DisplayName("run --check warns, but succeeds, if allow-admin is tls while TLS is off")
   void adminWithoutTls() throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = votes\nallow-admin = tls\n");
     assertEquals(0, check(Map.of(), "--id", "a"));
@@ -236,7 +246,9 @@ class RunConfigTest {
         "#¶e.a=1¶e.b=1¶e.c=1¶e.d=1¶e.e=1¶e.f=1 | 2",
         "state = /v¶member = a=http://h:1 | 2"
       })
-  @DisplayName("refuses an entry that would be misread, with its line and the rule")
+  @DisplayName(
+      "run --check refuses an entry that would be misread, and reports its line number and the"
+          + " expected form")
   void refusesMisreadings(String text, int line) throws Exception {
     Files.writeString(file, text.replace('¶', '\n'));
     assertEquals(2, check(Map.of(), "--id", "a"));
@@ -247,7 +259,8 @@ class RunConfigTest {
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the backslash is the separator there")
-  @DisplayName("refuses a path with an escaped backslash")
+  @DisplayName(
+      "run --check refuses a Windows-style path with an escaped backslash on other systems")
   void refusesBackslash() throws Exception {
     refusesMisreadings("state = .\\\\temp", 1);
   }
@@ -255,7 +268,9 @@ class RunConfigTest {
   @ParameterizedTest
   @ValueSource(strings = {"/d/%D0%BA%D0%BE", "/srv/a{b}", "/srv/a\\x2db", "/srv/100%/v"})
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the backslash is the separator there")
-  @DisplayName("takes paths with the characters of placeholders, in a file and as an option")
+  @DisplayName(
+      "run --check accepts ordinary paths with percent signs, braces or backslashes, in a file"
+          + " and as an option")
   void unusualPaths(String path) throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = " + path.replace("\\", "\\\\"));
 
@@ -266,7 +281,9 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("refuses a list that ends with a comma after its only member, in each source")
+  @DisplayName(
+      "A member list with a comma after its only member is refused in a file, in a variable and"
+          + " in an option")
   void cutList() throws Exception {
     Files.writeString(file, "state = v\nmember = a=127.0.0.1:1,\n");
 
@@ -278,7 +295,7 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("warns of a variable that only the library reads")
+  @DisplayName("run --check warns about an environment variable that only the library reads")
   void unreadVariable() throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = v\n");
 
@@ -288,7 +305,9 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("names the option for another name of its setting")
+  @DisplayName(
+      "If a key in the options file is another spelling of a setting, run --check suggests the"
+          + " correct key")
   void otherNames() throws Exception {
     Files.writeString(file, "heartbeatInterval = 50ms\ntls.cert = a.pem\nALLOW_ADMIN = none\n");
 
@@ -301,7 +320,8 @@ class RunConfigTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0", "0ms", "0s", "never"})
-  @DisplayName("lets the command line switch yield-after off")
+  @DisplayName(
+      "--yield-after 0 or never on the command line overrides the value in the options file")
   void neverYields(String never) throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = 100%free/a%20b\nyield-after = 1ms\n");
     assertEquals(0, check(Map.of(), "--id", "a", "--yield-after", never), messages::toString);
@@ -313,12 +333,14 @@ class RunConfigTest {
             .toList()
             .contains(List.of("yield-after", "--yield-after", never)),
         table);
-    // The file's value is too short, so the check above could pass only because it is not in force.
+    // The file's value is too short, so the check above passed only because the option overrode
+    // that value.
     assertEquals(2, check(Map.of(), "--id", "a"));
   }
 
   @Test
-  @DisplayName("takes group with groups, and says that ELECTION_GROUP is not used")
+  @DisplayName(
+      "run --check combines the keys group and groups, and warns that ELECTION_GROUP is not used")
   void groupWithGroups() throws Exception {
     Path groups = Files.writeString(folder.resolve("groups.txt"), "g1\ng2\n");
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = v\ngroup = web\ngroups = " + groups);
@@ -330,7 +352,9 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("names the directory that a refused state leads to, if it exists")
+  @DisplayName(
+      "If run --check refuses a state path, it also reports that a directory with that literal"
+          + " name exists")
   void namesExistingState() throws Exception {
     Path literal = Files.createDirectory(folder.resolve("\"q\""));
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = " + literal);
@@ -345,16 +369,19 @@ class RunConfigTest {
 
   @ParameterizedTest
   @MethodSource("repeatedParts")
-  @DisplayName("refuses a line that would overflow the stack of a recursive pattern")
+  @DisplayName("run --check refuses a very long invalid line without a stack overflow")
   void longLines(String part) throws Exception {
     assertRefusesLinesWith(part.repeat(20_000));
   }
 
-  /** With quadratic time, a line of this length would exceed the timeout of every test run. */
+  /**
+   * If parsing took quadratic time, a line of this length would exceed the timeout of every test
+   * run.
+   */
   @ParameterizedTest
   @MethodSource("repeatedParts")
   @Tag("thorough")
-  @DisplayName("refuses a line of nearly 1 MiB")
+  @DisplayName("run --check refuses an invalid line of nearly 1 MiB within the test's timeout")
   void hugeLines(String part) throws Exception {
     assertRefusesLinesWith(part.repeat(500_000));
   }

@@ -21,11 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("The program of a member")
+@DisplayName("The options of election run")
 class RunOptionsTest {
 
   @Test
-  @DisplayName("is all that follows --, options included")
+  @DisplayName(
+      "Everything after -- is the leader's program with its arguments, even words that look like"
+          + " options")
   void program() throws UsageException {
     LeaderProgram.Plan plan = read("--", "job", "--grace", "--", "x y").orElseThrow();
     assertEquals(List.of("job", "--grace", "--", "x y"), plan.program());
@@ -44,7 +46,9 @@ class RunOptionsTest {
     "--stretch-up-to shared, 500",
     "--timing wide --stretch-up-to 9s, 9000"
   })
-  @DisplayName("runs with times that stretch unless one is given")
+  @DisplayName(
+      "The timeouts stretch up to 2 s by default, do not stretch with --timing or --lease, and"
+          + " follow --stretch-up-to if it is given")
   void ceiling(String options, long millis) throws UsageException {
     String words = "--id a --member a=127.0.0.1:1 --state unused " + options;
     Arguments arguments = RunOptions.all().parse(List.of(words.split(" ")), Map.of());

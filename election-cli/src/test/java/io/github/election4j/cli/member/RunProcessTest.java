@@ -35,7 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A test that depends on a prompt process locks the processors, so no other test runs beside it.
+ * A test that is sensitive to delays takes the lock {@code processors} exclusively, so that it runs
+ * alone.
  */
 @DisplayName("A member run by the command")
 @Tag("thorough")
@@ -60,10 +61,12 @@ class RunProcessTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"TERM", "INT"})
-  @DisplayName("stops leading, reports that it stopped and exits 0 on a signal")
+  @DisplayName(
+      "On SIGTERM or SIGINT, election run gives up the leadership, prints the stopped event and"
+          + " exits with status 0")
   @ResourceLock("processors")
   void endsOnASignal(String signal) throws Exception {
-    // With short times a busy machine would have something to say.
+    // With short timeouts, a busy machine would cause additional log messages.
     arguments.addAll(ElectionImage.SLOW_TIMING);
     try (ElectionImage command = start("--json")) {
       command.awaitLine(line -> line.contains("\"leadership-gained\""));
@@ -82,7 +85,8 @@ class RunProcessTest {
   }
 
   @Test
-  @DisplayName("warns if the state directory has records, but none of a given group")
+  @DisplayName(
+      "election run warns if the state directory has records, but none for any of the given groups")
   void warnsOfMistypedGroup() throws Exception {
     assertEquals(List.of(), warningsOfGroups("--group", "nightly"));
     assertEquals(List.of(), warningsOfGroups("--group", "added", "--group", "nightly"));
@@ -100,7 +104,7 @@ class RunProcessTest {
   }
 
   @Test
-  @DisplayName("ends when its standard input ends, if it is told to")
+  @DisplayName("With --stop-on-eof, election run exits when its standard input is closed")
   void endsOnEndOfInput() throws Exception {
     try (ElectionImage command = start("--stop-on-eof")) {
       command.awaitLine(line -> line.contains("LEADS"));
@@ -110,7 +114,7 @@ class RunProcessTest {
   }
 
   @Test
-  @DisplayName("reports its events as JSON lines, in the order in which they happened")
+  @DisplayName("With --json, election run prints its events as JSON lines in chronological order")
   void printsItsEvents() throws Exception {
     try (ElectionImage command = start("--json", "--group", "g")) {
       command.awaitLine(line -> line.contains("\"leadership-gained\""));
@@ -135,7 +139,8 @@ class RunProcessTest {
   }
 
   @Test
-  @DisplayName("listens where --bind says, if it cannot listen at its address")
+  @DisplayName(
+      "election run fails if its address is in use, and listens at another address with --bind")
   void listensElsewhere() throws Exception {
     String bind = FreePorts.nextAddress();
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -154,7 +159,8 @@ class RunProcessTest {
   }
 
   @Test
-  @DisplayName("takes members and group from the environment, as those who ask it do")
+  @DisplayName(
+      "election run and election status read the members and the group from the environment")
   void takesTheEnvironment() throws Exception {
     int option = arguments.indexOf("--member");
     String member = arguments.remove(option + 1);
@@ -176,7 +182,9 @@ class RunProcessTest {
   }
 
   @Test
-  @DisplayName("takes from a file the options that are not given, also with --check")
+  @DisplayName(
+      "election run takes the options that are not on the command line from the --config file,"
+          + " with or without --check")
   void takesAFile() throws Exception {
     int option = arguments.indexOf("--member");
     Path file = folder.resolveSibling(folder.getFileName() + ".properties");
@@ -206,7 +214,7 @@ class RunProcessTest {
   }
 
   @Test
-  @DisplayName("leads a higher term after a restart")
+  @DisplayName("A member that is killed and restarted leads a higher term than before")
   void remembersTheTerm() throws Exception {
     long first = runUntilItLeads();
     long second = runUntilItLeads();

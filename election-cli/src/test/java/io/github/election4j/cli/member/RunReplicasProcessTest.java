@@ -39,7 +39,8 @@ class RunReplicasProcessTest {
 
   @Test
   @DisplayName(
-      "takes a free address as its id, and on SIGTERM passes the program to the only other")
+      "A replica uses a free address of the list as its id, and on SIGTERM the program moves to"
+          + " the only other replica")
   void leavesGracefully() throws Exception {
     List<String> addresses = List.of(FreePorts.nextAddress(), FreePorts.nextAddress());
     String list = String.join(",", addresses);

@@ -24,12 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("A member whose state directory is on a disk that others have prepared")
+@DisplayName("The state directory on a full, read-only or shared volume")
 @EnabledOnOs(OS.LINUX)
 @Tag("thorough")
 class StateDirectoryProcessTest {
 
-  /** What a script ends with that cannot do on this machine what it is for. */
+  /** The exit status of a test script that cannot prepare its scenario on this machine. */
   private static final int NOT_HERE = 99;
 
   @TempDir private Path folder;
@@ -39,7 +39,9 @@ class StateDirectoryProcessTest {
     "head -c 4096 /dev/zero > full, No space left on device",
     "mount -o remount -r ., Read-only file system"
   })
-  @DisplayName("reports which one, why, and what to do, if it cannot be used")
+  @DisplayName(
+      "On a full or read-only disk, election run reports the state directory, the reason and a"
+          + " remedy")
   void unusable(String preparation, String reason) throws Exception {
     String script =
         """
@@ -58,7 +60,9 @@ class StateDirectoryProcessTest {
   }
 
   @Test
-  @DisplayName("uses one of root's that its group may write, as volumes are, and leaves its mode")
+  @DisplayName(
+      "A member can use a group-writable state directory that root owns, and does not change the"
+          + " directory's mode")
   void volume() throws Exception {
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
     String script =

@@ -45,12 +45,14 @@ class UnreadOutputProcessTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("leads, answers, goes on leading, and ends gracefully on SIGTERM")
+  @DisplayName(
+      "A member whose output nobody reads keeps leading, answers requests, and exits with status"
+          + " 0 on SIGTERM")
   void leadsOn(Unread unread) throws Exception {
     try (ElectionImage election = start(unread, List.of("--json"))) {
       awaitLeader();
       for (int times = 0; times < 3; times++) {
-        // A sole voter loses its leadership to nobody, however busy the machine is.
+        // A sole voter keeps its leadership, however busy the machine is.
         assertTrue(StatusQuery.leads(address));
       }
       assertSucceeds(operator("status"));
@@ -64,11 +66,12 @@ class UnreadOutputProcessTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("exits with status 1 when it has failed")
+  @DisplayName(
+      "A member whose output nobody reads exits with status 1 when it cannot write its record")
   void fails(Unread unread) throws Exception {
     try (ElectionImage election = start(unread, List.of())) {
       awaitLeader();
-      // No file of it may grow or be written to from now on, as if its disk were full.
+      // From now on the member cannot write to any file, as if its disk were full.
       Process limit =
           new ProcessBuilder("prlimit", "--fsize=0", "--pid=" + election.process().pid())
               .inheritIO()
@@ -80,7 +83,8 @@ class UnreadOutputProcessTest {
   }
 
   @Test
-  @DisplayName("ends the program that it leads with on SIGTERM, and then itself")
+  @DisplayName(
+      "On SIGTERM, a member whose output nobody reads terminates its program and then exits")
   void endsItsProgram() throws Exception {
     Path note = folder.resolve("note");
     List<String> program =
@@ -95,7 +99,8 @@ class UnreadOutputProcessTest {
   }
 
   @Test
-  @DisplayName("exits with status 2 if it cannot start, though nobody reads why")
+  @DisplayName(
+      "A member that cannot start exits with status 2, even if nobody reads its standard error")
   void cannotStart() throws Exception {
     try (ElectionImage election = start(Unread.MESSAGES, List.of("--drift", "0.5"))) {
       assertEquals(2, awaitStatus(election));

@@ -44,7 +44,9 @@ class WrittenListsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"%s,%s,", "%s %s", "%s\n%s", "%s\u00a0%s", "'%s, %s'", "[\"%s\", \"%s\"]"})
-  @DisplayName("has the forms that the builder accepts")
+  @DisplayName(
+      "A list in an option, a variable or the options file may have the same separators and"
+          + " quotes that the builder accepts")
   void forms(String form) throws IOException, UsageException {
     for (Arguments given :
         sources("replicas", "ELECTION_REPLICAS", form.formatted("[::1]:1", "127.0.0.1:2"))) {
@@ -62,7 +64,7 @@ class WrittenListsTest {
   }
 
   @Test
-  @DisplayName("does not make two groups of a name with a blank")
+  @DisplayName("A group name with a space is refused instead of being split into two groups")
   void groups() throws IOException, UsageException {
     for (Arguments given : sources("group", "ELECTION_GROUP", "shard:1 shard:2")) {
       assertThrows(UsageException.class, () -> ClusterOptions.groups(given));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("The control group of this process is in the file system")
+@DisplayName("The directory of this process's control group")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "parses Linux paths")
 class ControlGroupPlaceTest {
 
@@ -34,7 +34,7 @@ class ControlGroupPlaceTest {
     "/docker/1, /docker/1, /sys/fs/cgroup",
     "/docker/1, /docker/1/below, /sys/fs/cgroup/below"
   })
-  @DisplayName("below the place where its hierarchy is mounted")
+  @DisplayName("The directory of a control group is found below the mount point of its hierarchy")
   void found(String root, String group, String place) {
     assertEquals(
         Optional.of(Path.of(place)),
@@ -45,7 +45,8 @@ class ControlGroupPlaceTest {
 
   @ParameterizedTest
   @CsvSource({"/docker/1, /docker/12", "/docker/1, /", "/, /../outside"})
-  @DisplayName("not where another part of the hierarchy is mounted")
+  @DisplayName(
+      "No directory is found for a control group that is outside the mounted part of the hierarchy")
   void elsewhere(String root, String group) {
     assertEquals(
         Optional.empty(),
@@ -54,7 +55,9 @@ class ControlGroupPlaceTest {
   }
 
   @Test
-  @DisplayName("not under version 1 alone, which cannot end all processes at once")
+  @DisplayName(
+      "No control group is used if only version 1 is mounted, because version 1 cannot kill all"
+          + " processes at once")
   void versionOne() {
     assertEquals(Optional.empty(), ControlGroup.place(List.of("4:memory:/a"), List.of(VERSION_1)));
   }

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs control groups")
 class ControlGroupTest {
 
-  /** A folder that plays one, but for what the kernel does. */
+  /**
+   * An ordinary folder that imitates the files of a control group, without the kernel's behaviour.
+   */
   @TempDir private Path folder;
 
   private ControlGroup group() throws IOException {
@@ -39,7 +41,9 @@ class ControlGroupTest {
   }
 
   @Test
-  @DisplayName("is empty when the kernel reports that or it is gone, and not when nothing is said")
+  @DisplayName(
+      "A control group is empty if the kernel reports it as empty or it was deleted, but not if"
+          + " its state is unreadable")
   void empty() throws Exception {
     ControlGroup group = group();
     write("cgroup.events", "populated 1\nfrozen 0\n");
@@ -53,7 +57,9 @@ class ControlGroupTest {
   }
 
   @Test
-  @DisplayName("has those processes that have a number here, with those of the groups below it")
+  @DisplayName(
+      "A control group lists its processes and those of its subgroups, except processes of"
+          + " another namespace")
   void processes() throws Exception {
     ControlGroup group = group();
     write("cgroup.procs", "0\n12\n");
@@ -63,7 +69,9 @@ class ControlGroupTest {
   }
 
   @Test
-  @DisplayName("is not made where it could not end its processes, and leaves nothing behind there")
+  @DisplayName(
+      "No control group is created, and no folder is left behind, where the group could not kill"
+          + " its processes")
   void incomplete() throws Exception {
     assertEquals(Optional.empty(), ControlGroup.makeBelow(folder));
     try (var left = Files.list(folder)) {
@@ -73,7 +81,8 @@ class ControlGroupTest {
   }
 
   @Test
-  @DisplayName("takes nobody where that is not allowed")
+  @DisplayName(
+      "ControlGroup.take adds a process, and returns false if cgroup.procs cannot be written")
   void takesNobody() throws Exception {
     ControlGroup group = group();
     assertTrue(group.take(7));
@@ -83,7 +92,9 @@ class ControlGroupTest {
   }
 
   @Test
-  @DisplayName("of the kernel has what a process in it starts, and ends all at once")
+  @DisplayName(
+      "A real control group contains the children of its processes, and kills all its processes"
+          + " at once")
   void real() throws Exception {
     Optional<ControlGroup> made = ControlGroup.make();
     Assumptions.assumeTrue(made.isPresent(), "no control group can be made here");

@@ -41,7 +41,7 @@ class GatedProgramTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("passes the arguments unchanged, and an empty input")
+  @DisplayName("A started program receives its arguments unchanged, and an empty standard input")
   void arguments() throws Exception {
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -55,7 +55,9 @@ class GatedProgramTest {
   @ParameterizedTest
   @EnumSource(names = {"OTHER_UNIX", "WINDOWS"})
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs cat")
-  @DisplayName("gives an empty input also without /proc, and without a shell")
+  @DisplayName(
+      "A started program receives an empty standard input even on a system without /proc or"
+          + " without a shell")
   void emptyInput(HostSystem host) throws Exception {
     assertEquals(List.of(), run(List.of("cat"), host));
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Whether processes of other users can hide")
+@DisplayName("The detection of hidden processes")
 class HiddenProcessesTest {
 
   private static String mount(String options) {
@@ -23,20 +23,22 @@ class HiddenProcessesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"rw,hidepid=2", "rw,hidepid=invisible", "rw,gid=3,hidepid=1", "hidepid=4"})
-  @DisplayName("they can where /proc is mounted so")
+  @DisplayName("Processes of other users count as hidden if /proc is mounted with hidepid")
   void hidden(String options) {
     assertTrue(ProgramProcesses.mountHides(List.of("1 0 0:1 / / rw - ext4 x rw", mount(options))));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"rw", "rw,hidepid=0", "rw,hidepid=off"})
-  @DisplayName("they cannot elsewhere, and the last mount is the one that counts")
+  @DisplayName(
+      "Processes of other users count as visible if the last mount of /proc does not enable"
+          + " hidepid")
   void shown(String options) {
     assertFalse(ProgramProcesses.mountHides(List.of(mount("rw,hidepid=2"), mount(options))));
   }
 
   @Test
-  @DisplayName("nothing hides from a process that may trace all others")
+  @DisplayName("A process can see all other processes only if it has the capability to trace them")
   void seesAll() {
     assertTrue(ProgramProcesses.seesAll(List.of("Name:\tjava", "CapEff:\t000001ffffffffff")));
     assertFalse(ProgramProcesses.seesAll(List.of("Name:\tjava", "CapEff:\t0000000000000000")));

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 class HostSystemTest {
 
   @Test
-  @DisplayName("are not used on Windows, where any user could have created them")
+  @DisplayName(
+      "Unix paths such as /proc and /dev/shm are not used on Windows, where any user could have"
+          + " created them")
   void windows() {
     assertEquals(Optional.empty(), HostSystem.WINDOWS.shell("sh"));
     assertEquals(Optional.empty(), HostSystem.WINDOWS.proc("self"));
@@ -23,7 +25,7 @@ class HostSystemTest {
   }
 
   @Test
-  @DisplayName("show detached children on Linux only")
+  @DisplayName("Detached child processes cannot be found on systems other than Linux")
   void detachedChildren() {
     assertFalse(HostSystem.WINDOWS.findsDetachedChildren());
     assertFalse(HostSystem.OTHER_UNIX.findsDetachedChildren());

@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What starts this program again")
+@DisplayName("OwnLauncher")
 class OwnLauncherTest {
 
   @Test
-  @DisplayName("starts it however this process was started")
+  @DisplayName("OwnLauncher builds a command line that starts the command again in a new JVM")
   void startsItself() throws Exception {
     Process process =
         new ProcessBuilder(OwnLauncher.words(Main.class, List.of("--version")))

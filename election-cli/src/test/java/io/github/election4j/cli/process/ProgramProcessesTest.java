@@ -35,7 +35,9 @@ class ProgramProcessesTest {
           pid -> Optional.of(program));
 
   @Test
-  @DisplayName("have not ended while one lives whose command is hidden")
+  @DisplayName(
+      "A program does not count as ended while one of its processes is alive, even if that"
+          + " process's command is hidden")
   void hiddenCommand() {
     program.killable = false;
     assertEquals(Progress.ENDING, processes.end(IN_GRACE));
@@ -45,7 +47,8 @@ class ProgramProcessesTest {
   }
 
   @Test
-  @DisplayName("are all ended although their listing fails at first")
+  @DisplayName(
+      "All processes of a program are terminated even if the first attempts to list them fail")
   void listingFailsAtFirst() {
     FakeProcess child = new FakeProcess();
     program.child = Optional.of(child);
@@ -55,7 +58,7 @@ class ProgramProcessesTest {
   }
 
   @Test
-  @DisplayName("are not reported as ended if they could never be listed")
+  @DisplayName("A program is not reported as ended if its child processes could never be listed")
   void listingAlwaysFails() {
     program.failingListings = Integer.MAX_VALUE;
     assertEquals(Progress.ENDING, processes.end(IN_GRACE));
@@ -64,7 +67,7 @@ class ProgramProcessesTest {
     assertWording("program: children unknown", processes.describeRest());
   }
 
-  /** A process about which the system shows nothing. */
+  /** A process for which the operating system provides no details, such as its command or user. */
   private static final class FakeProcess implements ProcessHandle, ProcessHandle.Info {
     private boolean alive = true;
     private boolean killable = true;

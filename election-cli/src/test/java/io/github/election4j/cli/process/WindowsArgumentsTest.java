@@ -29,7 +29,9 @@ class WindowsArgumentsTest {
           C:\\a b\\ = "C:\\a b\\\\"
           a\\"b = "a\\\\\\"b"
           """)
-  @DisplayName("is quoted by the rules of the C runtime, and the program's path is not")
+  @DisplayName(
+      "An argument of a Windows program is quoted by the rules of the C runtime, and the"
+          + " program's path is not quoted")
   void quoted(String argument, String expected) {
     assertEquals(
         List.of("C:\\a b\\job", expected),

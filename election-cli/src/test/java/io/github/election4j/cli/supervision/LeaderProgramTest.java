@@ -17,7 +17,9 @@ class LeaderProgramTest {
 
   @ParameterizedTest
   @CsvSource({"8, 2", "120, 30", "490, 50", "1636, 50"})
-  @DisplayName("passes on its lease four times while it holds, and at least once a heartbeat")
+  @DisplayName(
+      "A member renews the supervisor's deadline after a quarter of the remaining lease, and at"
+          + " least once per heartbeat interval")
   void renewals(long leftMillis, long waitMillis) {
     assertEquals(
         Duration.ofMillis(waitMillis).toNanos(),

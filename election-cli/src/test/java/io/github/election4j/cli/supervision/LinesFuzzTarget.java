@@ -10,16 +10,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
 /**
- * What holds of the lines that the command reads from its other processes, whatever they are: a
- * line is read, and again as it was written, or refused by the one exception that readers expect.
- * Given random lines by {@link LinesFuzzTest}, and lines that reach ever more of the code by the
- * fuzzer of the profile {@code fuzzing}, which looks for a method of this name.
+ * Checks the parsers for the lines that the command reads from its other processes. A parser must
+ * accept a line or throw {@link IllegalArgumentException}, and an accepted event must be equal
+ * after it is written and parsed again. {@link LinesFuzzTest} supplies random lines. The
+ * coverage-guided fuzzer of the profile {@code fuzzing} supplies more, and finds {@code
+ * fuzzerTestOneInput} by its name.
  */
 public final class LinesFuzzTarget {
 
   private LinesFuzzTarget() {}
 
-  /** Checks it. */
+  /** Checks the parsers with one input. */
   public static void fuzzerTestOneInput(byte[] input) {
     String line = new String(input, StandardCharsets.UTF_8);
     check(line, Json::readFlat, Object::toString, false);

@@ -10,7 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The lines that processes of the command say to each other")
+@DisplayName("The lines that the command's processes exchange")
 class LinesFuzzTest {
 
   private static final String EVENT =
@@ -25,7 +25,9 @@ class LinesFuzzTest {
           EVENT.formatted("warning", ",\"message\":\"\\u001b \\\" x\""));
 
   @Test
-  @DisplayName("are read or refused, whatever was changed in them")
+  @DisplayName(
+      "A randomly corrupted event line is either parsed or refused with an"
+          + " IllegalArgumentException")
   void changed() {
     Random random = new Random(3);
     for (int round = 0; round < 1_500; round++) {

@@ -33,7 +33,9 @@ class OtherSystemProcessTest {
 
   @ParameterizedTest
   @CsvSource({"Linux, 0", "Darwin, 1"})
-  @DisplayName("passes arguments unchanged, and warns once if it cannot find detached children")
+  @DisplayName(
+      "A member passes its program's arguments unchanged, and warns once on a system where it"
+          + " cannot find detached children")
   void runs(String system, int warnings) throws Exception {
     List<String> words = new ArrayList<>(List.of("run", "--id=a", "--no-rehearsal"));
     words.add("--member=a=" + FreePorts.nextAddress());

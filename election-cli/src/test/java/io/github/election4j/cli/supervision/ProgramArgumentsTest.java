@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 class ProgramArgumentsTest {
 
   @Test
-  @DisplayName("arrive unchanged, at any length, and the first instruction follows them")
+  @DisplayName(
+      "A program's arguments reach the supervisor unchanged at any length, and the first"
+          + " instruction can be read after them")
   void roundTrip() throws Exception {
     List<String> words =
         List.of("job", "", "lib/*", "{\"k\":\"v w\"}", "é\n😀", "x".repeat(100_000));

@@ -24,7 +24,9 @@ class ReportSocketTest {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
-  @DisplayName("is where no other user can enter, and is gone once the supervisor is there")
+  @DisplayName(
+      "The supervisor's report socket is in a private directory, which is deleted when the"
+          + " supervisor has connected")
   void privately() throws Exception {
     try (ReportSocket socket = ReportSocket.open()) {
       Path directory = socket.path().getParent();

@@ -23,7 +23,7 @@ class RestartBackOffTest {
   }
 
   @Test
-  @DisplayName("doubles up to five minutes")
+  @DisplayName("The back-off after a failed program doubles with each failure, up to five minutes")
   void doubles() {
     assertEquals(
         List.of(10L, 20L, 40L, 80L, 160L, 300L, 300L),
@@ -31,13 +31,14 @@ class RestartBackOffTest {
   }
 
   @Test
-  @DisplayName("begins again after a run of a minute")
+  @DisplayName("The back-off after a failed program is reset when the program has run for a minute")
   void resets() {
     assertEquals(List.of(10L, 20L, 10L), List.of(fail(0, false), fail(59, false), fail(60, false)));
   }
 
   @Test
-  @DisplayName("begins with a second if no other member can lead")
+  @DisplayName(
+      "The back-off after a failed program starts at one second if no other member can lead")
   void alone() {
     assertEquals(List.of(1L, 2L), List.of(fail(0, true), fail(0, true)));
   }

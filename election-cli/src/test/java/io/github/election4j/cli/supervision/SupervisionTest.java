@@ -59,7 +59,9 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("passes on the names and the term, and the status that the program ends with")
+  @DisplayName(
+      "The supervisor passes the member id, the group and the term to the program, and reports"
+          + " the program's exit status")
   void passesOn() throws Exception {
     supervise(
         TIMEOUT, "echo $ELECTION_ID $ELECTION_GROUP $ELECTION_TERM > $FOLDER/out; cat; exit 9");
@@ -71,7 +73,9 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("runs one program after another, one at a time")
+  @DisplayName(
+      "The supervisor ignores a request to run the program while it is running, and runs it again"
+          + " after it has ended")
   void runsAgain() throws Exception {
     supervise(TIMEOUT, "exec sleep 1000");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
@@ -84,7 +88,9 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("ends the program and what that has started, and reports that when all are dead")
+  @DisplayName(
+      "The supervisor terminates the program and its children, and reports the end when all of"
+          + " them have exited")
   void endsTheTree() throws Exception {
     supervise(TIMEOUT, "sleep 1000 & echo $! > $FOLDER/below; echo > $FOLDER/ready; wait");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
@@ -96,7 +102,8 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("ends also what has left the tree of the program, and its session")
+  @DisplayName(
+      "The supervisor also terminates a child that has left the program's process tree and session")
   void endsWhatHasLeft() throws Exception {
     supervise(
         TIMEOUT,
@@ -111,7 +118,9 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("ends also what has closed all that it inherited, where there is a control group")
+  @DisplayName(
+      "With a control group, the supervisor also terminates a detached child that has closed its"
+          + " inherited file descriptor")
   void endsWhatHasLeftEverything() throws Exception {
     Optional<ControlGroup> controlGroup = ControlGroup.make();
     controlGroup.ifPresent(ControlGroup::delete);
@@ -129,7 +138,9 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("ends what a program leaves behind that ends by itself, and passes on its status")
+  @DisplayName(
+      "When the program exits by itself, the supervisor terminates its remaining children and"
+          + " reports its exit status")
   void endsWhatIsLeftBehind() throws Exception {
     supervise(TIMEOUT, "sleep 1000 & echo $! > $FOLDER/below; exit 9");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
@@ -144,7 +155,7 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("ends a program that does not want to by force, after the grace")
+  @DisplayName("The supervisor kills a program that ignores SIGTERM after the grace period")
   void usesForce() throws Exception {
     supervise(
         Duration.ofMillis(100), "trap '' TERM; echo > $FOLDER/ready; while :; do sleep 1; done");
@@ -155,7 +166,7 @@ class SupervisionTest {
     instruct(new SupervisorMessage(Kind.END, "g", 0, 0, ""));
     SupervisorMessage report = next();
     if (report.kind() == Kind.STUCK) {
-      // After a stall, the supervision first reports that the kill takes long.
+      // After a stall, the supervisor first reports that the kill is taking a long time.
       assertTrue(System.nanoTime() - start >= ProgramProcesses.KILL_TIMEOUT.toNanos());
       report = next();
     }
@@ -164,7 +175,8 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("ends the program when the member does not renew its lease in time")
+  @DisplayName(
+      "The supervisor terminates the program when the member does not renew the lease in time")
   void lease() throws Exception {
     supervise(TIMEOUT, "echo > $FOLDER/ready; exec sleep 1000");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
@@ -177,7 +189,8 @@ class SupervisionTest {
 
   @Test
   @DisplayName(
-      "starts nothing if the lease has ended while the instruction waited, and reports that")
+      "The supervisor starts no program, and reports TOO_LATE, if the lease has expired before it"
+          + " reads the instruction")
   void lateInstruction() throws Exception {
     supervise(TIMEOUT, "echo $ELECTION_TERM >> $FOLDER/out");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, System.nanoTime(), ""));
@@ -189,7 +202,9 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("does not let the program run if the lease ends while its process is created")
+  @DisplayName(
+      "The supervisor does not let the program run if the lease expires while the program's"
+          + " process is being created")
   void leaseEndsDuringStart() throws Exception {
     Path out = folder.resolve("out");
     supervision =
@@ -206,7 +221,7 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("ends the program when the member is gone, and then itself")
+  @DisplayName("When the member is gone, the supervisor terminates the program and then stops")
   void memberGone() throws Exception {
     supervise(TIMEOUT, "exec sleep 1000");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
@@ -218,7 +233,8 @@ class SupervisionTest {
 
   @Test
   @DisplayName(
-      "ends the program on a signal, and goes on reading instructions until the member ends it")
+      "On a signal, the supervisor terminates the program, and keeps reading instructions until"
+          + " the member is gone")
   void signal() throws Exception {
     supervise(TIMEOUT, "exec sleep 1000");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class SupervisorMessageTest {
 
   @Test
-  @DisplayName("is read as it was written, whatever it is")
+  @DisplayName("A supervisor message of any kind is read back as it was written")
   void written() throws IOException {
     for (Kind kind : Kind.values()) {
       SupervisorMessage message =
@@ -31,7 +31,9 @@ class SupervisorMessageTest {
   }
 
   @Test
-  @DisplayName("is none if its writer was killed half-way, or if its kind is unknown")
+  @DisplayName(
+      "Reading a supervisor message throws an IOException if the message is truncated or its kind"
+          + " is unknown")
   void damaged() throws IOException {
     byte[] bytes = bytes(new SupervisorMessage(Kind.RUN, "g", 7, 8, ""));
     for (int length = 0; length < bytes.length; length++) {
@@ -43,7 +45,7 @@ class SupervisorMessageTest {
   }
 
   @Test
-  @DisplayName("has as much text as a person reads")
+  @DisplayName("A supervisor message with a very long text is truncated to less than 5,000 bytes")
   void bounded() throws IOException {
     assertTrue(
         bytes(new SupervisorMessage(Kind.ENDED, "g", 7, 8, "\u00e9".repeat(1_000_000))).length
