@@ -32,13 +32,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Asks bash, which is where the build runs, and the other shells where they are installed. */
-@DisplayName("Completion")
+/**
+ * Tests the completion script for bash, and those for fish and zsh if these shells are installed.
+ */
+@DisplayName("Shell completion")
 class CompletionTest {
 
   private static final List<Subcommand> SUBCOMMANDS = Main.subcommands();
 
-  /** How each shell is asked what it makes of the words. */
+  /** The scripts that make each shell print its completions for the given words. */
   private static final String BASH =
       "compopt() { :; }; source \"$1\"; shift; COMP_WORDS=(\"$@\"); COMP_CWORD=$(($# - 1));"
           + " _election; printf '%s\\n"
@@ -46,7 +48,10 @@ class CompletionTest {
 
   private static final String FISH = "source $argv[1]; complete -C \"$argv[2..-1]\"";
 
-  /** What zsh's own functions would be given: they work only while somebody types. */
+  /**
+   * Replaces zsh's completion functions with stubs that print their arguments, because the real
+   * functions work only in an interactive shell.
+   */
   private static final String ZSH =
       "compdef() { }; _describe() { print -l -- $subcommands }; _arguments() { print -l -- \"$@\""
           + " }; source $1; shift; words=(\"$@\"); CURRENT=$#; _election";
@@ -65,7 +70,8 @@ class CompletionTest {
     "election run --id = --tim, ''",
   })
   @DisplayName(
-      "in bash gives the subcommands and their options, but where a value or a program stands")
+      "The bash completion offers subcommands and options, except in the position of an option's"
+          + " value or after --")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs bash")
   void bash(String words, String completed) throws Exception {
     List<String> command = new ArrayList<>(List.of("bash", "-c", BASH, "bash", script("bash")));
@@ -75,7 +81,7 @@ class CompletionTest {
   }
 
   @Test
-  @DisplayName("in fish gives them with what they do")
+  @DisplayName("The fish completion offers subcommands and options with their descriptions")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs fish")
   void fish() throws Exception {
     if (isInstalled("fish")) {
@@ -92,7 +98,8 @@ class CompletionTest {
   }
 
   @Test
-  @DisplayName("in zsh gives them with what they do")
+  @DisplayName(
+      "The zsh completion offers all subcommands, and the options of run with their descriptions")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs zsh")
   void zsh() throws Exception {
     if (isInstalled("zsh")) {

@@ -35,10 +35,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the command lines and variables of the manual's Compose files for replicas. Each container
- * is a process with a loopback address, and a hosts file stands for Docker's DNS.
+ * Runs the command lines and variables of the manual's Compose files for replicas. A process with
+ * its own loopback address replaces each container, and a hosts file replaces Docker's DNS.
  */
-@DisplayName("Three replicas elect a leader after a bootstrap delay of 2.2 s with the Compose file")
+@DisplayName("The manual's Compose files for replicas")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh, and several loopback addresses")
 class ComposeProcessTest {
@@ -71,7 +71,9 @@ class ComposeProcessTest {
   }
 
   @Test
-  @DisplayName("for a Java program")
+  @DisplayName(
+      "With the Compose file for a Java program, three replicas get a bootstrap delay of 2.2 s"
+          + " and elect a leader")
   void program() throws Exception {
     String classPath =
         Stream.of("election-api", "election-core", "transport-socket", "election-cli")
@@ -82,13 +84,14 @@ class ComposeProcessTest {
     run(new ProcessBuilder(TOOLS.resolve("javac").toString(), "-cp", classPath, "" + source));
 
     List<String> words = readService(Manual.block("guide/platforms.md", "eclipse-temurin:21-jre"));
-    // Not the image's java, whose cache is short without the file's option.
+    // Use the JDK's java. The image's java has a short DNS cache even without the option in the
+    // Compose file.
     words.set(0, TOOLS.resolve("java").toString());
     words.set(words.indexOf("-cp") + 1, classPath);
     words.add(1, hostsOption);
 
-    // The command shows which settings result from the same JVM options. It takes the variables
-    // as options, because it reads only some of them from the environment.
+    // 'run --check' prints the settings that result from the same JVM options. The variables are
+    // passed as options, because the command reads only some of them from the environment.
     List<String> check = new ArrayList<>(words.subList(0, words.indexOf("Report")));
     check.addAll(List.of(Main.class.getName(), "run", "--check"));
     variables().forEach((name, value) -> check.addAll(List.of(optionFor(name), value)));
@@ -97,7 +100,9 @@ class ComposeProcessTest {
   }
 
   @Test
-  @DisplayName("for the command")
+  @DisplayName(
+      "With the Compose file for the command, three replicas get a bootstrap delay of 2.2 s and"
+          + " elect a leader")
   void command() throws Exception {
     String script = "#!/bin/sh\necho begins a report\nexec tail -f /dev/null\n";
     Path report = Files.writeString(folder.resolve("report"), script);
@@ -112,7 +117,10 @@ class ComposeProcessTest {
     assertElects(words);
   }
 
-  /** The wait is the longer of the staleness and the longest lease, plus the drift. */
+  /**
+   * Checks the settings that determine the bootstrap delay, which is the longer of the staleness
+   * and the longest lease, plus the allowance for clock drift.
+   */
   private void assertShortWait(ProcessBuilder check) throws Exception {
     Result result = run(check);
     assertEquals(List.of(), result.messages(), "a raised staleness is a warning");

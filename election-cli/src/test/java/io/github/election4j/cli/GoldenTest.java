@@ -31,13 +31,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Holds what scripts and people rely on: subcommands, options, variables, exit statuses, event
- * lines, JSON fields and messages. A change of the file is a change for users.
+ * Compares the command's interface with a recorded transcript: subcommands, options, variables,
+ * exit statuses, event lines, JSON fields and messages. Scripts and people rely on these, so a
+ * change of {@code command.txt} is visible to users.
  */
 @DisplayName("The command's options and output")
 class GoldenTest {
 
-  /** A variable may stand before the word election; nothing but these variables is set. */
+  /**
+   * The command lines to run. A line may set environment variables before the word {@code
+   * election}. No other variables are set.
+   */
   private static final String WORDS =
       """
       help
@@ -159,7 +163,10 @@ class GoldenTest {
       completion fish
       """;
 
-  /** Run against a real leader. Numbers differ each time, and the width of columns with them. */
+  /**
+   * The commands to run against a real leader. Numbers and column widths in their output are
+   * masked, because they differ between runs.
+   */
   private static final String ADMIN_COMMANDS =
       """
       status
@@ -181,7 +188,8 @@ class GoldenTest {
   private final StringBuilder transcript = new StringBuilder();
 
   @Test
-  @DisplayName("stays as it was released")
+  @DisplayName(
+      "The command's help, messages, exit statuses and event lines match the recorded transcript")
   void stays() throws Exception {
     for (var subcommand : Main.subcommands()) {
       run("%s --help".formatted(subcommand.name()), List.of(), false);
@@ -214,7 +222,7 @@ class GoldenTest {
             words);
     transcript.append("$ ").append(line).append("  => ").append(status).append('\n');
     for (ByteArrayOutputStream stream : List.of(output, messages)) {
-      // Only a module knows its version.
+      // The version is available only when the command runs as a module, so mask it.
       String text =
           stream
               .toString(StandardCharsets.UTF_8)

@@ -39,7 +39,9 @@ class ImageProcessTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("holds no module but java.base and those of the project that the command needs")
+  @DisplayName(
+      "The command's image contains only java.base and the project's modules that the command"
+          + " needs")
   void holdsNoOtherModule() throws Exception {
     String java = ElectionImage.image().resolve("bin/java").toString();
     try (ElectionImage command =
@@ -58,7 +60,8 @@ class ImageProcessTest {
                   "io.github.election4j.kubernetes",
                   "io.github.election4j.transport.socket"));
       if (Runtime.version().feature() < 22) {
-        // The keys that nearly everybody's TLS has; they are in java.base since.
+        // This module has the elliptic-curve keys that most TLS setups use. Since JDK 22 they are
+        // in java.base.
         expected.add("jdk.crypto.ec");
       }
       assertEquals(expected, modules);
@@ -66,7 +69,9 @@ class ImageProcessTest {
   }
 
   @Test
-  @DisplayName("forgets within a second where a name leads, since members move")
+  @DisplayName(
+      "The command's image caches DNS lookups for only one second, because the addresses of"
+          + " members can change")
   void forgetsNames() throws Exception {
     Properties security = new Properties();
     try (Reader file =
@@ -78,7 +83,7 @@ class ImageProcessTest {
   }
 
   @Test
-  @DisplayName("is at most 44 MiB on disk")
+  @DisplayName("The command's image takes at most 44 MiB on disk")
   void isSmall() throws Exception {
     try (Stream<Path> tree = Files.walk(ElectionImage.image())) {
       long bytes = 0;
@@ -93,14 +98,16 @@ class ImageProcessTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"election.aot", "operator.aot", "tls.aot"})
-  @DisplayName("has ahead-of-time caches beside it that it can use, if its Java makes them")
+  @DisplayName(
+      "The command's image comes with usable ahead-of-time caches if it was built with Java 25 or"
+          + " later")
   void hasACache(String name) throws Exception {
     Path cache = ElectionImage.image().resolveSibling(name);
     assertEquals(Runtime.version().feature() >= 25, Files.isReadable(cache));
     List<String> words = new ArrayList<>();
     words.add(ElectionImage.image().resolve("bin/java").toString());
     if (Files.isReadable(cache)) {
-      // With this mode a cache that does not fit ends the process.
+      // In this mode, the JVM exits if it cannot use the cache.
       words.addAll(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + cache));
     }
     words.addAll(
@@ -113,7 +120,7 @@ class ImageProcessTest {
   }
 
   @Test
-  @DisplayName("starts a member without the parts of the JDK that take long to load")
+  @DisplayName("A member starts without initializing the JDK classes that are slow to load")
   void startsWithoutSlowClasses() throws Exception {
     Path log = folder.resolve("classes");
     String member = "a=" + FreePorts.nextAddress();
@@ -134,7 +141,8 @@ class ImageProcessTest {
     try (ElectionImage command = ElectionImage.start(new ProcessBuilder(words))) {
       command.awaitLine(line -> line.contains("LEADS"));
     }
-    // The start waits neither for the rehearsal nor for the log's thread.
+    // Ignore the logging thread. The start of a member waits neither for that thread nor for the
+    // rehearsal.
     String classes = Files.readString(log).replaceAll("(?m)^.*\"election-log\".*$", "");
     assertTrue(classes.contains("'io/github/election4j/core/machine/ElectionMachine'"), classes);
     for (String slow : List.of("java/math/BigDecimal", "java/lang/runtime/ObjectMethods")) {
@@ -143,7 +151,7 @@ class ImageProcessTest {
   }
 
   @Test
-  @DisplayName("is started through a symbolic link, too")
+  @DisplayName("The launcher of the command works when it is called through symbolic links")
   void isStartedThroughALink() throws Exception {
     Path inner =
         Files.createSymbolicLink(
@@ -161,7 +169,9 @@ class ImageProcessTest {
   }
 
   @Test
-  @DisplayName("takes ELECTION_JAVA_OPTIONS, and names that variable when the heap is full")
+  @DisplayName(
+      "The command applies ELECTION_JAVA_OPTIONS, and mentions that variable in its message when"
+          + " the heap is full")
   void takesJavaOptions() throws Exception {
     Path groups =
         Files.write(

@@ -25,10 +25,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Reads every command line that the pages show for {@code election} as the command does: in blocks
- * for a shell, in units for systemd, in manifests for Kubernetes, and within sentences.
+ * Parses every {@code election} command line in the documentation with the command's own parser. It
+ * finds them in shell blocks, systemd units, Kubernetes manifests and inline code.
  */
-@DisplayName("The command lines of the pages")
+@DisplayName("The command lines in the documentation")
 class PagesUsageTest {
 
   private static final Path ROOT = Path.of("..");
@@ -38,17 +38,23 @@ class PagesUsageTest {
   private static final Pattern LIST = Pattern.compile("\\[([^\\]{]*)\\]");
   private static final Pattern WITHIN_SENTENCE = Pattern.compile("`(election [^`]*)`");
 
-  /** With the folder that it is in, or the key of a unit's file. */
+  /**
+   * Matches the command's name, which may be preceded by its directory or by a systemd key such as
+   * {@code ExecStart=}.
+   */
   private static final Pattern COMMAND = Pattern.compile("(Exec\\w+=)?([\\w./-]*/)?election");
 
-  /** Where the command ends for a shell: another one follows, or a comment, or a file. */
+  /**
+   * Matches a word that ends a shell command: the start of another command, of a comment or of a
+   * redirection.
+   */
   private static final Pattern END = Pattern.compile("[|&;<>)#].*|\\d?>.*");
 
-  /** Says that there are more words of a kind. */
+  /** The ellipses that the documentation writes in place of omitted arguments. */
   private static final Set<String> LEFT_OUT = Set.of("...", "…");
 
   @Test
-  @DisplayName("are understood by the command")
+  @DisplayName("The command's parser accepts every command line in the documentation")
   void areUnderstood() throws IOException {
     List<String> refused = new ArrayList<>();
     int read = 0;
@@ -70,7 +76,9 @@ class PagesUsageTest {
   }
 
   @Test
-  @DisplayName("are found wherever they stand, up to where they end")
+  @DisplayName(
+      "The documentation check extracts command lines from sentences, shell blocks, systemd units"
+          + " and manifests")
   void areFound() {
     String page =
         """
@@ -109,7 +117,10 @@ class PagesUsageTest {
     return Main.subcommands().stream().filter(known -> known.name().equals(name)).findFirst();
   }
 
-  /** A sentence may name an option alone, without the value that it takes. */
+  /**
+   * Appends a dummy value if the last option needs a value, because a sentence may mention an
+   * option without its value.
+   */
   private static List<String> withValue(List<String> words) {
     String last = words.getLast();
     boolean lacksOne =
@@ -123,7 +134,7 @@ class PagesUsageTest {
     return complete;
   }
 
-  /** The words behind each {@code election}, if there are any. */
+  /** Returns the arguments of each {@code election} command in the code blocks of a page. */
   private static List<List<String>> commands(String page) {
     List<List<String>> commands = new ArrayList<>();
     for (MatchResult block : BLOCK.matcher(page).results().toList()) {
@@ -140,7 +151,7 @@ class PagesUsageTest {
     return commands;
   }
 
-  /** What sentences say of the command. */
+  /** Returns the arguments of each {@code election} command in the inline code of a page. */
   private static List<List<String>> mentioned(String page) {
     List<List<String>> commands = new ArrayList<>();
     WITHIN_SENTENCE.matcher(page).results().forEach(text -> addCommands(text.group(1), commands));
@@ -176,7 +187,7 @@ class PagesUsageTest {
     }
   }
 
-  /** Returns a manifest or a unit as a page that shows it. */
+  /** Returns the text of a page. A manifest or a systemd unit is wrapped in a code block. */
   private static String asPage(Path file) throws IOException {
     String name = file.toString();
     String text = Files.readString(file);

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Does to one cluster what the pages for operators say, command by command. Each of their machines
- * is a port here, and a folder.
+ * Runs the commands of the manual's pages for operators against one cluster. A local port and a
+ * folder replace each machine of the manual.
  */
 @DisplayName("The recipes for operators")
 @Tag("thorough")
@@ -40,7 +40,7 @@ class RecipesProcessTest {
   private static final String OPERATIONS = "guide/operations.md";
   private static final String MEMBERS = "guide/persistent-members.md";
 
-  /** What Kubernetes runs in a pod, by a shell. */
+  /** Matches a shell command that Kubernetes runs in a pod. */
   private static final Pattern HOOK = Pattern.compile("\"/bin/sh\", \"-c\", \"([^\"]*)\"");
 
   private static final Pattern LEADER = Pattern.compile("\"leader\":\"\\w+\",\"term\":\\d+");
@@ -68,7 +68,8 @@ class RecipesProcessTest {
 
   @Test
   @DisplayName(
-      "start three members, ask them, hand over, replace one, and recover a survivor of them all")
+      "The manual's commands start three members, query them, hand over, replace a member, and"
+          + " recover the cluster from one survivor")
   void work() throws Exception {
     follow(Manual.block(OPERATIONS, "--priority 0"));
     follow(Manual.block(OPERATIONS, "until election status"));
@@ -88,7 +89,9 @@ class RecipesProcessTest {
   }
 
   @Test
-  @DisplayName("restart each member in turn, and stop at one that is down or has lost its disk")
+  @DisplayName(
+      "The manual's rolling restart restarts each member in turn, and does not proceed while a"
+          + " member is down or has lost its disk")
   void restart() throws Exception {
     List<String> starts = Manual.block(OPERATIONS, "--priority 0").lines().toList();
     String gate = Manual.block(OPERATIONS, "until election status --all");
@@ -118,7 +121,7 @@ class RecipesProcessTest {
     }
   }
 
-  /** Who leads, and in which term. */
+  /** Returns the leader and its term from the output of {@code election status}. */
   private String leader() throws Exception {
     String status = shell.run("election status --json --member a=127.0.0.1:" + ports.getFirst());
     Matcher leader = LEADER.matcher(status);
@@ -131,8 +134,9 @@ class RecipesProcessTest {
   }
 
   /**
-   * Does what each line says. A member goes on while the next one is done; anything else is
-   * repeated until it succeeds, as a person or Kubernetes does when nobody leads for a moment.
+   * Runs each line. {@code election run} is started in the background. Any other command is
+   * repeated until it succeeds, as an operator or Kubernetes would do while there is briefly no
+   * leader.
    */
   private void follow(String commands) throws Exception {
     for (String line : commands.lines().toList()) {
@@ -147,7 +151,7 @@ class RecipesProcessTest {
     }
   }
 
-  /** A line as it is on this machine. */
+  /** Replaces the addresses and the state directory in a line of the manual with local ones. */
   private String here(String line) {
     Matcher id = ID.matcher(line);
     Path state = folder.resolve(id.find() ? id.group(1) : "a");

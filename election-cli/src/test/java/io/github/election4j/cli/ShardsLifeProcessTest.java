@@ -36,8 +36,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs only commands that the manual contains. Each of its machines is a port and a folder here,
- * and the members get the timing {@code wide}, so that a busy machine costs no leases.
+ * Runs only commands that the manual contains. A local port and a folder replace each machine of
+ * the manual. The members use the timing {@code wide}, so that leases do not expire on a busy
+ * machine.
  */
 @DisplayName("Three processes with 100 groups")
 @Tag("thorough")
@@ -74,7 +75,7 @@ class ShardsLifeProcessTest {
   }
 
   @Test
-  @DisplayName("use commands from the manual")
+  @DisplayName("The manual contains the commands that the life-cycle test for 100 groups runs")
   void commandsAreInTheManual() throws IOException {
     String page = Files.readString(MANUAL.resolve("guide/many-elections.md"));
     for (String command : List.of(RUN, JOIN, GATE, LIST, SPREAD, REPLACE, RETIRE)) {
@@ -85,7 +86,9 @@ class ShardsLifeProcessTest {
 
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
-  @DisplayName("keep all led through restarts, a lost volume, a new machine and changing groups")
+  @DisplayName(
+      "All 100 groups have a leader after restarts, a lost volume, the replacement of a machine,"
+          + " and changes of the list of groups")
   void life() throws Exception {
     ports = FreePorts.next(4);
     writeGroups("shards.txt", 0, 100);
@@ -168,7 +171,10 @@ class ShardsLifeProcessTest {
     }
   }
 
-  /** The manual says to repeat both a gate and an interrupted change. */
+  /**
+   * Repeats a command until it succeeds, as the manual advises for {@code status --all} and for an
+   * interrupted membership change.
+   */
   private void repeat(String command) throws Exception {
     repeatUntil(command, result -> result.status() == 0);
   }
@@ -186,7 +192,8 @@ class ShardsLifeProcessTest {
 
   private Result run(String id, String command) throws Exception {
     try (ElectionImage process = launch(id, command)) {
-      // A change prints nothing for a long time, which awaitEnd would take for a hang.
+      // A membership change prints nothing for a long time, and awaitEnd would treat that as a
+      // hang.
       assertTrue(process.process().waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS), command);
       return process.awaitEnd();
     }

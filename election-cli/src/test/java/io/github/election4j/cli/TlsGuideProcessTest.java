@@ -39,7 +39,10 @@ class TlsGuideProcessTest {
   private static final Pattern VARIABLE =
       Pattern.compile("\\{name: (ELECTION_(?:GROUP|TLS_\\w+)), value: \"?(.+?)\"?}");
 
-  /** Puts the files of a Secret into the folder NAMESPACE/NAME, as a pod would see them. */
+  /**
+   * A stub of {@code kubectl} that puts the files of a Secret into the folder NAMESPACE/NAME, laid
+   * out as in a pod's volume.
+   */
   private static final String KUBECTL =
       """
       kubectl() {
@@ -58,7 +61,9 @@ class TlsGuideProcessTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("makes certificates with which an operator commands a member")
+  @DisplayName(
+      "With the certificates that the TLS guide creates, an operator can send an admin command to"
+          + " a member")
   void operatorCommandsMember() throws Exception {
     Shell shell = new Shell(folder);
     String printed = shell.run(Manual.read("examples/tls/certificates.sh"));
@@ -71,7 +76,9 @@ class TlsGuideProcessTest {
 
   @ParameterizedTest
   @CsvSource({"spring.yaml, default", "java.yaml, shop", "replicas.yaml, default"})
-  @DisplayName("makes a Secret with which the replicas of a manifest elect and replace a leader")
+  @DisplayName(
+      "With the Secret that the TLS guide creates, the replicas of each manifest elect a leader"
+          + " and replace it when it stops")
   void secretServesAllReplicas(String manifest, String namespace) throws Exception {
     String commands = Manual.block(PAGE, "kubectl create secret");
     new Shell(folder).run(KUBECTL + commands.replace("=default\n", "=" + namespace + "\n"));
@@ -95,7 +102,10 @@ class TlsGuideProcessTest {
     }
   }
 
-  /** The manifest's group and the page's TLS files, as a pod of that namespace gets them. */
+  /**
+   * Returns the environment variables for the manifest's group and the guide's TLS files, with the
+   * values that a pod in {@code namespace} gets.
+   */
   private Map<String, String> variables(String manifest, String namespace) throws IOException {
     String fields = Manual.block(PAGE, "secretName");
     String mount = find("mountPath: ([^,}]+)", fields);
@@ -111,7 +121,10 @@ class TlsGuideProcessTest {
     return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1);
   }
 
-  /** People wait until the member runs before they go on, and end it when they like. */
+  /**
+   * Turns the guide's commands into a script that runs unattended. The script repeats {@code
+   * election resign} until the member is running, and then stops the member.
+   */
   private static String inOneGo(String commands) {
     return commands
         .replace(" &\n", " > events & member=$!\n")

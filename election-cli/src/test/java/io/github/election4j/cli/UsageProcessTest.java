@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The command, asked for what it cannot do,")
+@DisplayName("Start-up errors of election run")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class UsageProcessTest {
@@ -30,14 +30,16 @@ class UsageProcessTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("reports that of a state directory that cannot be made")
+  @DisplayName(
+      "election run exits with status 2 and reports the path if the state directory cannot be"
+          + " created")
   void refusesAnUnwritableDirectory() throws Exception {
     Path file = Files.createFile(folder.resolve("file"));
     assertRefused(file.toString(), member("a", "default", FreePorts.next(), file.resolve("state")));
   }
 
   @Test
-  @DisplayName("reports that of a port that is in use")
+  @DisplayName("election run exits with status 2 and reports the address if the port is in use")
   void refusesAPortInUse() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
@@ -46,7 +48,9 @@ class UsageProcessTest {
   }
 
   @Test
-  @DisplayName("reports that of a state directory of another member, or of a running one")
+  @DisplayName(
+      "election run exits with status 2 if the state directory is in use or belongs to another"
+          + " member")
   void refusesTheStateOfOthers() throws Exception {
     Path state = folder.resolve("state");
     try (ElectionImage running =

@@ -23,11 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The option --member")
+@DisplayName("The options for members and groups")
 class ClusterOptionsTest {
 
   @Test
-  @DisplayName("names members by host name, IPv4 and IPv6 address, in the order given")
+  @DisplayName(
+      "--member accepts host names, IPv4 addresses and IPv6 addresses, and keeps the order of the"
+          + " members")
   void readsMembers() throws UsageException {
     assertEquals(
         List.of(
@@ -40,13 +42,14 @@ class ClusterOptionsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"a", "a=", "=h:1", "a=h", "a=h:", "a=:1", "a=h:0", "a=h:65536", "a=h:x", "a:1=h"})
-  @DisplayName("is refused in any other form")
+  @DisplayName("--member refuses a value that does not have the form ID=HOST:PORT")
   void refusesOtherForms(String text) {
     assertWording("--member: other form", fault(text).replace("'" + text + "'", "'TEXT'"));
   }
 
   @Test
-  @DisplayName("is looked up by id")
+  @DisplayName(
+      "ClusterOptions.find returns the member with the given id, and nothing for an unknown id")
   void finds() throws UsageException {
     List<Member> members = read("a=h:1", "b=h:2");
     assertEquals(Optional.of(Member.of("b", "h:2")), ClusterOptions.find(members, "b"));
@@ -54,7 +57,9 @@ class ClusterOptionsTest {
   }
 
   @Test
-  @DisplayName("belong to groups that are repeated, or in a file as people and programs save it")
+  @DisplayName(
+      "Groups are read from --group, ELECTION_GROUP or a groups file, and an invalid, empty or"
+          + " UTF-16 file is refused")
   void groups(@TempDir Path folder) throws Exception {
     assertEquals(List.of("default"), groups(Map.of()));
     assertEquals(List.of("b", "a"), groups(Map.of("ELECTION_GROUP", "c"), "--group=b,a,b"));
@@ -98,7 +103,9 @@ class ClusterOptionsTest {
   }
 
   @Test
-  @DisplayName("is refused with the variable's name if an address is a URL")
+  @DisplayName(
+      "A URL as an address in ELECTION_MEMBERS is refused with a message that mentions the"
+          + " variable")
   void namesTheVariable() throws UsageException {
     Arguments arguments =
         ClusterOptions.addTo(Options.COMMON, "a member")
@@ -109,7 +116,9 @@ class ClusterOptionsTest {
   }
 
   @Test
-  @DisplayName("may have the address of another transport in a recovery, which connects to nobody")
+  @DisplayName(
+      "The member list of a recovery may contain the address of another transport, because a"
+          + " recovery opens no connection")
   void otherTransport() throws UsageException {
     assertEquals(
         List.of(Member.of("a", "udp://h:1")),
@@ -118,7 +127,7 @@ class ClusterOptionsTest {
   }
 
   @Test
-  @DisplayName("accept an address without a port only for a custom transport")
+  @DisplayName("A member's address without a port is accepted only for a custom transport")
   void addressOfCustomTransport() throws UsageException {
     Arguments arguments = new Arguments(List.of(), List.of());
     assertThrows(UsageException.class, () -> ClusterOptions.readOne("add", "a=jobs.a", arguments));

@@ -40,7 +40,8 @@ class CommandLineTest {
   }
 
   @Test
-  @DisplayName("runs the subcommand and ends with its status")
+  @DisplayName(
+      "The command line runs the given subcommand and returns the subcommand's exit status")
   void runs() {
     assertEquals(1, Commands.run(commandLine, List.of("echo")));
     assertEquals("echo\n", output());
@@ -48,7 +49,8 @@ class CommandLineTest {
   }
 
   @Test
-  @DisplayName("reports in one line what a subcommand refuses, with status 2")
+  @DisplayName(
+      "The command line prints a subcommand's usage error in one line and returns status 2")
   void refuses() {
     assertEquals(2, Commands.run(commandLine, List.of("echo", "--loud")));
     assertEquals("", output());

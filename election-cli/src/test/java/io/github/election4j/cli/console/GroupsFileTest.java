@@ -41,7 +41,9 @@ class GroupsFileTest {
         "g1, g2, g3\n",
         "g1;g2\ng3\tg1\n"
       })
-  @DisplayName("has names, comments, and the quotes and empty cells of a spreadsheet")
+  @DisplayName(
+      "A groups file may contain comments, and the quotes and empty cells of a spreadsheet,"
+          + " besides the names")
   void reads(String text) throws Exception {
     assertEquals(List.of("g1", "g2", "g3"), read(text));
     assertEquals(List.of(), warnings);
@@ -74,7 +76,8 @@ class GroupsFileTest {
         "g-%i",
         "${G}"
       })
-  @DisplayName("is refused with the line and the rule if a line has another reading")
+  @DisplayName(
+      "A groups file with an ambiguous line is refused with the line number and the expected form")
   void refuses(String line) {
     String fault = fault("g1\n" + line + "\n");
     assertTrue(fault.startsWith(file() + ":2: '"), fault);
@@ -82,7 +85,9 @@ class GroupsFileTest {
   }
 
   @Test
-  @DisplayName("is refused with its first fault alone if it has many, and shows no secret")
+  @DisplayName(
+      "A groups file with many errors is refused with only the first error, and the message"
+          + " reveals no secret from the file")
   void manyFaults() {
     String fault = fault("TOKEN=hunter2\n".repeat(8));
     assertWording("groups file: many faults", fault);
@@ -100,7 +105,8 @@ class GroupsFileTest {
     "UTF-32BE, UTF-32",
     "ISO-8859-1, Latin-1"
   })
-  @DisplayName("is refused with the name of its encoding")
+  @DisplayName(
+      "A groups file in UTF-16, UTF-32 or Latin-1 is refused with the name of its encoding")
   void encodings(String encoding, String name) throws Exception {
     Files.writeString(file(), "orders\n# the office in Köln\n", Charset.forName(encoding));
     String fault = assertThrows(UsageException.class, this::groups).getMessage();
@@ -109,7 +115,9 @@ class GroupsFileTest {
   }
 
   @Test
-  @DisplayName("causes a warning if it has a header, or is given with --group")
+  @DisplayName(
+      "The command warns if a groups file seems to have a header, or if the value of --group is"
+          + " the name of a file")
   void warns() throws Exception {
     assertEquals(List.of("Shard", "g1"), read("Shard\ng1\n"));
     assertEquals(List.of("pom.xml", "Shard", "g1"), groups("--group=pom.xml"));
@@ -117,7 +125,7 @@ class GroupsFileTest {
   }
 
   @Test
-  @DisplayName("has at most 10,000 groups, together with those of --group")
+  @DisplayName("A groups file and --group together may list at most 10,000 groups")
   void limit() throws Exception {
     String names =
         IntStream.range(0, 10_000).mapToObj(n -> "g" + n).collect(Collectors.joining(","));
@@ -162,7 +170,9 @@ class GroupsFileTest {
         "orders;billing;\nusers;mail\n",
         "orders,\nbilling, users\nmail\n"
       })
-  @DisplayName("may be one list, whose lines go on after a comma or a semicolon")
+  @DisplayName(
+      "A groups file may be a single list, which may continue on the next line after a comma or a"
+          + " semicolon")
   void readsLists(String text) throws Exception {
     assertEquals(List.of("orders", "billing", "users", "mail"), read(text));
   }
@@ -175,7 +185,9 @@ class GroupsFileTest {
         "orders;ann;\nusers;bob;old\n",
         "shard, owner,\norders, ann,\n"
       })
-  @DisplayName("is refused if it is a table, also with an empty last column")
+  @DisplayName(
+      "A groups file that is a table with several columns is refused, even if the last column is"
+          + " empty")
   void refusesTables(String text) {
     assertWording("groups file: table", fault(text).replaceAll("'[^']*'", "'TEXT'"));
   }

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JsonTest {
 
   @Test
-  @DisplayName("is written in the order given, on one line")
+  @DisplayName(
+      "A JSON object is written on one line, with its fields in the order in which they were added")
   void isWrittenInOrder() {
     String json =
         new Json()
@@ -40,8 +41,8 @@ class JsonTest {
 
   @Test
   @DisplayName(
-      "escapes quotes, backslashes, control characters and halves of surrogate pairs, and nothing"
-          + " else")
+      "The JSON writer escapes only quotes, backslashes, control characters and unpaired"
+          + " surrogates")
   void isEscaped() {
     assertEquals(
         "{\"q\\\"\":\"\\\\ \\u000a\\u0000\\u001f é 😀 \\ud83d! \\ude00\"}",
@@ -49,7 +50,7 @@ class JsonTest {
   }
 
   @Test
-  @DisplayName("is read back as it was written")
+  @DisplayName("The JSON reader returns the same values that the JSON writer wrote")
   void isReadBack() {
     StringBuilder all = new StringBuilder();
     for (char unit = 0; unit < 0x300; unit++) {
@@ -62,7 +63,9 @@ class JsonTest {
   }
 
   @Test
-  @DisplayName("is read with blanks, every escape and null, which counts as left out")
+  @DisplayName(
+      "The JSON reader accepts white space and every escape sequence, and treats a null field as"
+          + " absent")
   void isReadInEveryForm() {
     assertEquals(
         Map.of("a", "\"\\/\b\f\n\r\té", "b", "-1.5e+3", "c", "true"),
@@ -94,7 +97,7 @@ class JsonTest {
         "{\"a\":{}}",
         "{\"a\":[1]}"
       })
-  @DisplayName("is refused if it is no flat object")
+  @DisplayName("The JSON reader refuses input that is not a valid flat object")
   void isRefused(String text) {
     IllegalArgumentException refused =
         assertThrows(IllegalArgumentException.class, () -> Json.readFlat(text));

@@ -30,7 +30,9 @@ class LineQueueTest {
   private final LineQueue lines = new LineQueue("print", stream);
 
   @Test
-  @DisplayName("holds nobody up, leaves out what nobody reads, and reports where and how much")
+  @DisplayName(
+      "A line queue that nobody reads does not block writers; it drops optional lines and reports"
+          + " how many at each gap")
   void leavesOut() throws Exception {
     lines.print("first");
     stream.awaitWriter();
@@ -55,7 +57,9 @@ class LineQueueTest {
   }
 
   @Test
-  @DisplayName("waits for a reader that reads, and not for one that has not read for long")
+  @DisplayName(
+      "LineQueue.awaitWritten returns true when the reader has read all lines, and false if the"
+          + " reader stays blocked")
   void waits() throws Exception {
     assertTrue(lines.awaitWritten(Duration.ZERO));
     lines.print("first");
@@ -68,7 +72,8 @@ class LineQueueTest {
   }
 
   @Test
-  @DisplayName("goes on after a line that cannot be written, whatever is thrown")
+  @DisplayName(
+      "A line queue continues with the next line after a write throws an exception or an error")
   void survives() throws Exception {
     AtomicInteger tried = new AtomicInteger();
     OutputStream broken =
@@ -91,7 +96,9 @@ class LineQueueTest {
   }
 
   @Test
-  @DisplayName("takes standard error by the line, and holds up no writer")
+  @DisplayName(
+      "The terminal's message stream passes on whole lines, and drops lines instead of blocking"
+          + " when nobody reads them")
   void asStandardError() throws Exception {
     Terminal terminal = new Terminal(OutputStream.nullOutputStream(), stream);
     PrintStream messages = terminal.messageStream();

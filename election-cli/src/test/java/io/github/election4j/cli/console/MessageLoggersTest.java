@@ -24,7 +24,7 @@ class MessageLoggersTest {
       new MessageLoggers().getLogger("some.module", MessageLoggersTest.class.getModule());
 
   @Test
-  @DisplayName("let warnings and errors through, and no lower levels")
+  @DisplayName("By default, the command's loggers enable only the levels WARNING and ERROR")
   void haveAThreshold() {
     assertEquals(
         List.of(Level.WARNING, Level.ERROR),
@@ -33,7 +33,9 @@ class MessageLoggersTest {
   }
 
   @Test
-  @DisplayName("write a line for each message to standard error, with time, level, name and cause")
+  @DisplayName(
+      "The command's loggers write each message to standard error as one line with the time,"
+          + " level, logger name and cause")
   void writeLines() {
     ByteArrayOutputStream written = new ByteArrayOutputStream();
     PrintStream before = System.err;

@@ -43,7 +43,9 @@ class OptionsFileTest {
   }
 
   @Test
-  @DisplayName("is a properties file: comments, lines that go on, escapes, any separator")
+  @DisplayName(
+      "An options file has the syntax of a properties file, with comments, continuation lines,"
+          + " escapes and either separator")
   void isProperties() throws Exception {
     Arguments arguments =
         read(
@@ -71,7 +73,7 @@ class OptionsFileTest {
   }
 
   @Test
-  @DisplayName("counts for less than the command line and the environment")
+  @DisplayName("The command line and the environment take precedence over an options file")
   void countsForLess() throws Exception {
     Files.writeString(file, "group = of-the-file\nstate = of-the-file\nmember = a=h:1\n");
     Arguments given = OPTIONS.parse(List.of("--state", "s"), Map.of("THE_GROUP", "g"));
@@ -85,7 +87,7 @@ class OptionsFileTest {
   }
 
   @Test
-  @DisplayName("has all its faults reported at once, with the number of each line")
+  @DisplayName("All errors in an options file are reported at once, each with its line number")
   void reportsAllFaults() throws Exception {
     Arguments arguments =
         read(
@@ -104,7 +106,7 @@ class OptionsFileTest {
   }
 
   @Test
-  @DisplayName("has to be there, in UTF-8")
+  @DisplayName("An options file is refused if it is missing or is not in UTF-8")
   void mustBeReadable() throws IOException {
     assertWording("options file: missing", refusal());
     Files.write(file, "group = über".getBytes(StandardCharsets.ISO_8859_1));
@@ -112,7 +114,9 @@ class OptionsFileTest {
   }
 
   @Test
-  @DisplayName("ends its lines at CR and LF only, and takes escaped signs as part of a value")
+  @DisplayName(
+      "Only CR and LF end a line of an options file, and escaped special characters are part of"
+          + " the value")
   void keepsLinesAndEscapes() throws Exception {
     Arguments arguments = read("# a\fb\u2028c\rstate = /a#1 \\#2\\ --3\\;4\r\njson = True\n");
     arguments.refuseFaults();

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The reader of options")
+@DisplayName("The option parser")
 class OptionsTest {
 
   private static final Options OPTIONS =
@@ -27,7 +27,7 @@ class OptionsTest {
           """);
 
   @Test
-  @DisplayName("takes a value after a space or after an equals sign")
+  @DisplayName("The option parser accepts a value after a space or after an equals sign")
   void takesValues() throws UsageException {
     Arguments arguments =
         OPTIONS.parse(List.of("--member", "a=h:1", "--member=b=h:2", "--json"), Map.of());
@@ -38,13 +38,15 @@ class OptionsTest {
   }
 
   @Test
-  @DisplayName("takes an empty value after an equals sign")
+  @DisplayName("The option parser accepts an empty value after an equals sign")
   void takesAnEmptyValue() throws UsageException {
     assertEquals(List.of(""), OPTIONS.parse(List.of("--group="), Map.of()).values("group"));
   }
 
   @Test
-  @DisplayName("lets words stand among the options only where that makes sense")
+  @DisplayName(
+      "The option parser accepts positional arguments between the options if the subcommand"
+          + " allows them")
   void takesWords() throws UsageException {
     Arguments arguments =
         OPTIONS.words().parse(List.of("add", "--member", "a=h:1", "d=h:4", "--json"), Map.of());
@@ -55,7 +57,9 @@ class OptionsTest {
   }
 
   @Test
-  @DisplayName("takes a missing value from the environment, if the option names a variable")
+  @DisplayName(
+      "An option that is not given takes its value from its environment variable, if it has such"
+          + " a variable")
   void takesVariables() throws UsageException {
     Options options =
         Options.COMMON.add(
@@ -83,7 +87,9 @@ class OptionsTest {
   }
 
   @Test
-  @DisplayName("names the line ends of Windows in a script")
+  @DisplayName(
+      "An argument that ends with a carriage return is refused with the advice to convert the"
+          + " script's line endings")
   void carriageReturn() {
     UsageException refusal =
         assertThrows(

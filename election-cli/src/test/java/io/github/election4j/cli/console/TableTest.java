@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class TableTest {
 
   @Test
-  @DisplayName("has columns as wide as their widest cell, and no blanks at the end of a line")
+  @DisplayName(
+      "Each column of a table is as wide as its widest cell, and no line has trailing spaces")
   void isAligned() {
     assertEquals(
         """
@@ -31,7 +32,7 @@ class TableTest {
   }
 
   @Test
-  @DisplayName("is not widened by the last cell of a row")
+  @DisplayName("The last cell of a table row does not widen its column")
   void leavesTheLastCellAlone() {
     assertEquals(
         """
@@ -42,13 +43,14 @@ class TableTest {
   }
 
   @Test
-  @DisplayName("may be empty")
+  @DisplayName("A table without rows is printed as an empty string")
   void mayBeEmpty() {
     assertEquals("", new Table().toString());
   }
 
   @Test
-  @DisplayName("breaks a text between words, and leaves it as it is if it fits")
+  @DisplayName(
+      "Table.fit wraps a long line between words, and leaves a line of 80 characters unchanged")
   void breaks() {
     String fits = "x".repeat(39) + " " + "y".repeat(40);
     assertEquals(fits, Table.fit(fits));
@@ -57,7 +59,9 @@ class TableTest {
   }
 
   @Test
-  @DisplayName("lets a text go on beneath the meaning of a term")
+  @DisplayName(
+      "Table.fit indents the continuation of a term's description to the column where the"
+          + " description starts")
   void indents() {
     assertEquals(
         "  the term    " + "x".repeat(65) + "\n              y z",
@@ -65,7 +69,9 @@ class TableTest {
   }
 
   @Test
-  @DisplayName("leaves a long word alone, and a text that begins far right")
+  @DisplayName(
+      "Table.fit does not split a long word, and does not wrap a description that starts far to"
+          + " the right")
   void leavesLongWordsAlone() {
     String word = "x".repeat(90);
     assertEquals(word, Table.fit(word));
@@ -75,7 +81,8 @@ class TableTest {
   }
 
   @Test
-  @DisplayName("keeps an option and its value together, and text in brackets")
+  @DisplayName(
+      "Table.fitSynopsis does not break a line between an option and its value, or inside brackets")
   void keepsUnits() {
     String start = "election do " + "x".repeat(60);
     assertEquals(

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 class TerminalTest {
 
   @Test
-  @DisplayName("hands each line over at once and whole, in UTF-8")
+  @DisplayName(
+      "The terminal writes each line in UTF-8 with a single write, and flushes it immediately")
   void writesWholeLines() {
     List<String> writes = new ArrayList<>();
     OutputStream output =
@@ -46,7 +47,7 @@ class TerminalTest {
   }
 
   @Test
-  @DisplayName("keeps messages for people apart from results")
+  @DisplayName("The terminal writes results and messages to separate streams")
   void separates() throws Exception {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
@@ -59,7 +60,9 @@ class TerminalTest {
   }
 
   @Test
-  @DisplayName("lets nothing through that a stranger may have put in to move its cursor")
+  @DisplayName(
+      "The terminal replaces control characters with question marks, so that untrusted text"
+          + " cannot move the cursor")
   void escapes() throws Exception {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
@@ -72,7 +75,7 @@ class TerminalTest {
   }
 
   @Test
-  @DisplayName("goes on when its reader has gone away")
+  @DisplayName("The terminal throws no exception when the reader of its output has closed the pipe")
   void survivesItsReader() throws Exception {
     List<String> tried = new CopyOnWriteArrayList<>();
     OutputStream broken =
@@ -91,7 +94,7 @@ class TerminalTest {
   }
 
   @Test
-  @DisplayName("takes a Windows line end as one line end")
+  @DisplayName("The terminal's message stream treats CRLF as a single line ending")
   void windowsLineEnds() throws Exception {
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     Terminal terminal = new Terminal(OutputStream.nullOutputStream(), messages);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class TimestampsTest {
 
   @Test
-  @DisplayName("is RFC 3339 in UTC with six digits of the second, cut off")
+  @DisplayName("A timestamp is formatted as RFC 3339 in UTC, truncated to microseconds")
   void hasMicroseconds() {
     assertEquals(
         "2026-01-31T09:05:00.000125Z",
@@ -28,7 +28,8 @@ class TimestampsTest {
   }
 
   @Test
-  @DisplayName("is read as it was written, and in no other form")
+  @DisplayName(
+      "Timestamps.parse accepts the format that Timestamps.text writes, and refuses other formats")
   void isReadBack() {
     Instant moment = Instant.parse("2026-01-31T09:05:00.000125Z");
     assertEquals(moment, Timestamps.parse(Timestamps.text(moment)));
@@ -45,7 +46,7 @@ class TimestampsTest {
   }
 
   @Test
-  @DisplayName("can be cut to the time of day")
+  @DisplayName("Timestamps.timeOfDay formats a timestamp without its date")
   void hasATimeOfDay() {
     assertEquals(
         "09:05:00.000125", Timestamps.timeOfDay(Instant.parse("2026-01-31T09:05:00.000125Z")));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The options of TLS")
+@DisplayName("The TLS options")
 class TlsOptionsTest {
 
   @TempDir private Path folder;
@@ -44,14 +44,15 @@ class TlsOptionsTest {
   }
 
   @Test
-  @DisplayName("are none by default, and then there is no TLS")
+  @DisplayName("TLS is off if no TLS option is given")
   void none() throws Exception {
     assertEquals(Optional.empty(), read(Map.of()));
   }
 
   @Test
   @DisplayName(
-      "name a certificate with its key in the same file, and an authority, or variables do")
+      "TLS is configured by options or variables, with a certificate and either an authority or"
+          + " pins, but not both")
   void both() throws Exception {
     TestAuthority authority = TestAuthority.named("ours");
     String trusted = TestAuthority.trust(folder.resolve("ca.pem"), authority).toString();
@@ -70,7 +71,9 @@ class TlsOptionsTest {
   }
 
   @Test
-  @DisplayName("are each blamed for their own file, and a password is never repeated")
+  @DisplayName(
+      "An error in a TLS file is reported for the option that refers to that file, and the"
+          + " message never contains a password")
   void places() throws Exception {
     TestAuthority authority = TestAuthority.named("ours");
     String pair = authority.issue("election://g/a").write(folder.resolve("a.pem")).toString();
@@ -88,7 +91,9 @@ class TlsOptionsTest {
   }
 
   @Test
-  @DisplayName("are refused for a member if others would refuse its certificate")
+  @DisplayName(
+      "A member's own certificate is refused if it is for another member, has expired, or is"
+          + " valid for servers only")
   void ofMember() throws Exception {
     TestAuthority authority = TestAuthority.named("ours");
     String trusted = TestAuthority.trust(folder.resolve("ca.pem"), authority).toString();
@@ -116,7 +121,8 @@ class TlsOptionsTest {
   }
 
   @Test
-  @DisplayName("are refused if one is missing, or a file cannot be used, with what to do")
+  @DisplayName(
+      "Incomplete TLS options, a missing file and an invalid pin are each refused with a remedy")
   void refused() {
     String missing = folder.resolve("missing").toString();
     assertRefused("authority alone", "--tls-ca", missing);
@@ -133,7 +139,9 @@ class TlsOptionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-  @DisplayName("name the encoding of a certificate or a password, also after a readable block")
+  @DisplayName(
+      "A certificate or password file in UTF-16 or UTF-32 is refused with the name of its"
+          + " encoding, even after a readable PEM block")
   void encodings(String encoding) throws Exception {
     Path pair = TestAuthority.named("ours").issue("election://g/a").write(folder.resolve("a.pem"));
     String text = Files.readString(pair);
@@ -148,7 +156,9 @@ class TlsOptionsTest {
   }
 
   @Test
-  @DisplayName("name the escaped line breaks of a certificate that was copied from JSON")
+  @DisplayName(
+      "A certificate that was copied from JSON is refused with a message about its escaped line"
+          + " breaks")
   void escapedLineBreaks() throws Exception {
     Path pair = TestAuthority.named("ours").issue("election://g/a").write(folder.resolve("a.pem"));
     Files.writeString(pair, Files.readString(pair).replace("\n", "\\n"));

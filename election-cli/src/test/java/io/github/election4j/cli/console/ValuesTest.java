@@ -37,7 +37,7 @@ class ValuesTest {
     "1 s,1000000000",
     "PT20S,20000000000"
   })
-  @DisplayName("is a duration if it is a number and a unit")
+  @DisplayName("A duration is parsed from a number with a unit, or from the ISO 8601 format")
   void readsDurations(String text, long nanos) {
     assertEquals(Duration.ofNanos(nanos), PropertyValues.duration(text));
   }
@@ -62,13 +62,13 @@ class ValuesTest {
         "99999999999999999999s",
         "٣s"
       })
-  @DisplayName("is refused as a duration if it is anything else")
+  @DisplayName("A duration is refused if it is malformed, not positive, or longer than an hour")
   void refusesDurations(String text) {
     assertRefused("duration", text, PropertyValues::duration);
   }
 
   @Test
-  @DisplayName("is a range if it is two durations, the shorter first")
+  @DisplayName("A range is accepted only as two durations with the shorter duration first")
   void readsRanges() {
     assertEquals(
         new PropertyValues.DurationRange(Duration.ofMillis(150), Duration.ofSeconds(1)),
@@ -79,7 +79,8 @@ class ValuesTest {
   }
 
   @Test
-  @DisplayName("is a whole number within bounds")
+  @DisplayName(
+      "A whole number is accepted only if it is within its bounds and written in ASCII digits")
   void readsWholeNumbers() throws UsageException {
     assertEquals(7, arguments("7").get("heartbeat", PropertyValues.wholeNumber(1, 7), 1));
     for (String text : List.of("0", "8", "x", "", "1.0", "\u0663", "99999999999")) {
@@ -88,7 +89,7 @@ class ValuesTest {
   }
 
   @Test
-  @DisplayName("is a fraction below 1")
+  @DisplayName("A fraction is accepted only if it is at least 0 and less than 1")
   void readsFractions() {
     assertEquals(0.25, PropertyValues.fraction("0.25"));
     assertEquals(0.0, PropertyValues.fraction("0"));
@@ -98,7 +99,7 @@ class ValuesTest {
   }
 
   @Test
-  @DisplayName("is a name if the library would take it as an id")
+  @DisplayName("A name is accepted only if it is valid as a member id")
   void readsNames() {
     assertEquals("eu-west.1:a_b", PropertyValues.name("eu-west.1:a_b"));
     for (String text : List.of("", " ", "-a", "a b", "ä", "a\n", "x".repeat(129))) {
@@ -107,7 +108,7 @@ class ValuesTest {
   }
 
   @Test
-  @DisplayName("is a directory if it has the form of a path")
+  @DisplayName("A directory is accepted only if it is a valid path that is not blank")
   void readsDirectories() {
     assertEquals(Path.of("some", "where"), PropertyValues.directory("some/where"));
     for (String text : List.of("", " ", "a\0b")) {
@@ -116,7 +117,8 @@ class ValuesTest {
   }
 
   @Test
-  @DisplayName("may be left out if there is a default, and must be given otherwise")
+  @DisplayName(
+      "A missing option gets its default value, and a missing required option is a usage error")
   void knowsWhatIsRequired() throws UsageException {
     Arguments none = Options.COMMON.add("id ID | an id").parse(List.of(), Map.of());
     assertEquals("x", none.get("id", PropertyValues::name, "x"));

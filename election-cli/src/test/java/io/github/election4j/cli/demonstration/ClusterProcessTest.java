@@ -45,7 +45,10 @@ class ClusterProcessTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(ElectionImage.TIMEOUT_SECONDS);
 
-  /** Each takes a second of processor time: the hosted build asks for more. */
+  /**
+   * The number of kills. Each kill takes a second of processor time, so only the CI build sets a
+   * higher number.
+   */
   private static final int KILLS = Integer.getInteger("cluster.kills", 1);
 
   private final List<EventLine> events = new ArrayList<>();
@@ -77,7 +80,9 @@ class ClusterProcessTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("elect another leader of a higher term after each kill in a row, one a term")
+  @DisplayName(
+      "Each time the leader's process is killed, the cluster elects a leader with a higher term,"
+          + " and no term has two leaders")
   void surviveKills() throws Exception {
     startAll();
     List<Failover> failovers = new ArrayList<>();
@@ -101,8 +106,8 @@ class ClusterProcessTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "replace a leader that is stopped, and when it goes on it never says again that it leads in"
-          + " its old term")
+      "A leader that is paused by SIGSTOP is replaced, and after SIGCONT it never reports that it"
+          + " leads its old term")
   void replaceAStoppedLeader() throws Exception {
     startAll();
     for (int round = 0; round < 3; round++) {
@@ -129,8 +134,8 @@ class ClusterProcessTest {
 
   @Test
   @DisplayName(
-      "lose their leader to SIGTERM gracefully: it stops leading, another leads, and its process"
-          + " ends with status 0")
+      "On SIGTERM, the leader's process exits with status 0, and another member becomes the"
+          + " leader with a higher term")
   void replaceALeaderThatEnds() throws Exception {
     startAll();
     Tenure leader = awaitLeader(cluster.running());

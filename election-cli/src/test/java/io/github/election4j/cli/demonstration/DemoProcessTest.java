@@ -36,7 +36,8 @@ class DemoProcessTest {
 
   @Test
   @DisplayName(
-      "kills a leader in each mode, sees one new leader each time, and leaves nothing behind")
+      "election demo kills a leader in each failover mode, finds exactly one new leader each"
+          + " time, and leaves no files behind")
   void playsToTheEnd() throws Exception {
     Path page = drawings.resolve("demo.html");
     try (ElectionImage demo = start("demo", "--kills", "2", "--draw", page.toString())) {
@@ -61,7 +62,9 @@ class DemoProcessTest {
   }
 
   @Test
-  @DisplayName("shows how the leaderships of several groups move when their leader is killed")
+  @DisplayName(
+      "election demo --groups reports how the leaderships of several groups move when their"
+          + " leader is killed")
   void severalGroups() throws Exception {
     try (ElectionImage demo = start("demo", "--kills", "1", "--groups", "5")) {
       ElectionImage.Result result = demo.awaitEnd();
@@ -74,7 +77,9 @@ class DemoProcessTest {
   }
 
   @Test
-  @DisplayName("kills the leaders of replicas, and replaces each before the next kill")
+  @DisplayName(
+      "election demo --replicas replaces each killed leader with a new replica before the next"
+          + " kill")
   void replicas() throws Exception {
     try (ElectionImage demo = start("demo", "--replicas", "--kills", "3")) {
       ElectionImage.Result result = demo.awaitEnd();
@@ -89,7 +94,9 @@ class DemoProcessTest {
     }
   }
 
-  /** Votes and leases are reported by the members, as details of their lines. */
+  /**
+   * Checks the drawn page. Its votes and leases come from the details of the members' event lines.
+   */
   private static void assertDrawn(String page) {
     assertTrue(page.contains("3 members, "), page);
     assertTrue(page.contains(" 1 of 2: "), page);
@@ -99,7 +106,7 @@ class DemoProcessTest {
   }
 
   @Test
-  @DisplayName("leaves nothing behind when it is asked to end in the middle")
+  @DisplayName("On SIGTERM, election demo ends its members and deletes its temporary files")
   void isTidyWhenAskedToEnd() throws Exception {
     try (ElectionImage demo = start("demo", "--json")) {
       List<ProcessHandle> members = awaitMembers(demo);
@@ -111,7 +118,7 @@ class DemoProcessTest {
   }
 
   @Test
-  @DisplayName("leaves no process behind when it is killed")
+  @DisplayName("The member processes exit when election demo is killed")
   void leavesNoOrphans() throws Exception {
     try (ElectionImage demo = start("demo", "--json")) {
       List<ProcessHandle> members = awaitMembers(demo);
@@ -125,7 +132,7 @@ class DemoProcessTest {
     assertTrue(Pattern.compile(pattern).matcher(text).find(), () -> pattern + " in " + text);
   }
 
-  /** The demonstration with a folder for temporary files of its own. */
+  /** Starts the demonstration with its own folder for temporary files. */
   private ElectionImage start(String... arguments) throws Exception {
     List<String> words = ElectionImage.words(List.of(arguments));
     words.addAll(ElectionImage.SLOW_TIMING);
@@ -140,7 +147,7 @@ class DemoProcessTest {
     }
   }
 
-  /** Waits for the first leader. */
+  /** Waits for the first leader, and returns the processes of the three members. */
   private static List<ProcessHandle> awaitMembers(ElectionImage demo) throws Exception {
     List<ProcessHandle> members = new ArrayList<>();
     demo.awaitLine(

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A demonstration")
+@DisplayName("The report of a demonstration")
 class DemoReportTest {
 
   private static final Instant START = Instant.parse("2026-01-31T09:05:00Z");
@@ -38,13 +38,13 @@ class DemoReportTest {
   private static final Failover GOOD = new Failover(OLD, START, START, List.of(NEW));
 
   @Test
-  @DisplayName("shows a few lines for each kill, in the order of what happened")
+  @DisplayName("The demo report prints a few lines for each kill, in chronological order")
   void isATimeline() {
     assertWording("demo: one kill", show(false, false, DemoReportTest::oneKill));
   }
 
   @Test
-  @DisplayName("shows every event on request")
+  @DisplayName("The demo report prints every event if all events are requested")
   void showsAllEvents() {
 
     assertWording("demo: all events", show(true, false, DemoReportTest::oneKill));
@@ -60,7 +60,7 @@ class DemoReportTest {
   }
 
   @Test
-  @DisplayName("shows the default failover beside the fast one")
+  @DisplayName("The demo summary compares the default failover with the fast failover")
   void comparesModes() {
     List<Kill> kills =
         List.of(kill(Mode.DEFAULT, 950), kill(Mode.DEFAULT, 980), kill(Mode.FAST, 20));
@@ -74,7 +74,9 @@ class DemoReportTest {
   }
 
   @Test
-  @DisplayName("counts and explains the leaderships that no kill has ended, and still succeeds")
+  @DisplayName(
+      "The demo summary counts and explains leaderships that ended without a kill, and still"
+          + " reports success")
   void countsOtherLosses() {
     DemoSummary summary = new DemoSummary(List.of(kill(Mode.FAST, 10)), 5);
 
@@ -84,7 +86,9 @@ class DemoReportTest {
   }
 
   @Test
-  @DisplayName("counts the time without a leader from a loss before the kill, as the picture does")
+  @DisplayName(
+      "If a leadership ended before the kill, the demo report counts the time without a leader"
+          + " from that earlier moment")
   void explainsEarlyLoss() {
     Failover early = new Failover(OLD, START.minusMillis(95), START, List.of(NEW));
     String shown =
@@ -99,7 +103,7 @@ class DemoReportTest {
   }
 
   @Test
-  @DisplayName("reports which kills were not followed by exactly one leader")
+  @DisplayName("The demo summary reports which kills were not followed by exactly one new leader")
   void reportsBadFailovers() {
     Tenure third = new Tenure("demo", "c", 3, START.plusMillis(900));
     List<Kill> kills =
@@ -111,7 +115,8 @@ class DemoReportTest {
   }
 
   @Test
-  @DisplayName("is shown to a program as JSON lines, those of the members among them")
+  @DisplayName(
+      "With --json, the demo report prints its own events and the members' events as JSON lines")
   void isJsonLines() {
     String shown =
         show(
@@ -133,7 +138,7 @@ class DemoReportTest {
   }
 
   @Test
-  @DisplayName("sums itself up for a program")
+  @DisplayName("With --json, the demo report ends with a line that summarizes all kills")
   void isSummedUp() {
     String shown =
         show(
@@ -159,7 +164,9 @@ class DemoReportTest {
   }
 
   @Test
-  @DisplayName("of several groups shows how many each member leads, in 80 columns")
+  @DisplayName(
+      "With several groups, the demo report prints how many groups each member leads, within 80"
+          + " columns")
   void severalGroups() {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     Terminal terminal = new Terminal(output, OutputStream.nullOutputStream());

@@ -32,7 +32,7 @@ class DrawSubcommandTest {
   private final ByteArrayOutputStream messages = new ByteArrayOutputStream();
 
   @Test
-  @DisplayName("makes one page of several files")
+  @DisplayName("election draw combines several log files into one HTML page")
   void severalFiles() throws Exception {
     Path first = write("a.log", new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text());
     Path second = write("b.log", new Logs().event(5, "b", EventKind.STARTED, 1, "follower").text());
@@ -43,7 +43,8 @@ class DrawSubcommandTest {
   }
 
   @Test
-  @DisplayName("writes a drawing into a file, and reports how many lines it has left out")
+  @DisplayName(
+      "election draw --to writes the drawing to a file, and reports how many lines it has skipped")
   void intoAFile() throws Exception {
     String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     Path log = write("a.log", "noise\n" + line + "\nnoise\n");
@@ -58,7 +59,8 @@ class DrawSubcommandTest {
   }
 
   @Test
-  @DisplayName("reports that when there is nothing to draw, or a file is missing")
+  @DisplayName(
+      "election draw exits with status 1 and a message if a log has no events or a file is missing")
   void nothingToDraw() throws Exception {
     assertEquals(1, run(write("text.log", "09:05:00  a  started\n").toString()));
     assertWording("draw: no events", text(messages));
@@ -69,7 +71,7 @@ class DrawSubcommandTest {
   }
 
   @Test
-  @DisplayName("reports why the first line of a log without events is none")
+  @DisplayName("For a log without events, election draw reports why the first line is not an event")
   void reasonOfTheFirstLine() throws Exception {
     String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     Map<String, String> reasons =
@@ -96,7 +98,7 @@ class DrawSubcommandTest {
   }
 
   @Test
-  @DisplayName("draws a log that is given twice like one that is given once")
+  @DisplayName("election draw produces the same drawing if the same log is given twice")
   void sameLogTwice() throws Exception {
     assertEquals(0, run("--svg", Logs.DEMO.toString()));
     String once = text(results);
@@ -107,7 +109,8 @@ class DrawSubcommandTest {
   }
 
   @Test
-  @DisplayName("names a file without events among others, and refuses one in another encoding")
+  @DisplayName(
+      "election draw warns about an empty file among several files, and refuses a file in UTF-16")
   void unreadFile() throws Exception {
     String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     Path good = write("a.log", line);

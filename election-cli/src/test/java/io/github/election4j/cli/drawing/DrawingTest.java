@@ -38,7 +38,7 @@ class DrawingTest {
           "<text x=\"([^\"]+)\" y=\"([^\"]+)\" font-size=\"(\\d+)\""
               + " text-anchor=\"start\">([^<]*)</text>");
 
-  /** Where a word stands. */
+  /** The bounding box of a label. */
   private record Place(double left, double top, double right, double bottom, String text) {
 
     boolean touches(Place other) {
@@ -49,7 +49,7 @@ class DrawingTest {
   @ParameterizedTest
   @ValueSource(strings = {"demo", "busy", "many", "long-names"})
   @DisplayName(
-      "has no words that touch each other or leave the drawing, for a screen or a telephone")
+      "No labels overlap or extend beyond the drawing, in the wide layout or in the narrow layout")
   void wordsDoNotOverlap(String log) throws IOException {
     Matcher drawings = SVG.matcher(Logs.page(picture(log)));
     int count = 0;
@@ -68,7 +68,10 @@ class DrawingTest {
     assertTrue(count >= 4, "a legend and a scene, twice: " + count);
   }
 
-  /** Glyphs reach a quarter of their size below the line, and are wider in no common font. */
+  /**
+   * Returns the bounding boxes of all labels. They allow for glyphs that extend below the baseline,
+   * and for the widest common font.
+   */
   private static List<Place> places(String drawing) {
     List<Place> places = new ArrayList<>();
     Matcher word = WORD.matcher(drawing);
@@ -101,7 +104,8 @@ class DrawingTest {
 
   @Test
   @DisplayName(
-      "shows each member's lane in each scene, and each event twice as a mark, once in words")
+      "A drawn page has every member's lane in every scene, and each event as a mark in both"
+          + " layouts and once as text")
   void isComplete() throws IOException {
     Picture picture = Logs.picture(Logs.DEMO);
     History history = picture.histories().getFirst();
@@ -116,7 +120,8 @@ class DrawingTest {
   }
 
   @Test
-  @DisplayName("runs nothing, asks nobody, and shows what a log holds as text")
+  @DisplayName(
+      "A drawn page runs no script, loads no external resource, and escapes the text from the log")
   void isHarmless() throws IOException {
     String evil = "</title><script>alert('1')</script><img src=x onerror=\"alert(1)\">&\u202e";
     String page =
@@ -136,7 +141,7 @@ class DrawingTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("of twice as many events is twice as long, and no more")
+  @DisplayName("The size of a drawn page grows only linearly with the number of events")
   void isLinear() throws IOException {
     int one = Logs.page(Logs.read(Logs.longLog(1_000, 5))).length();
     int two = Logs.page(Logs.read(Logs.longLog(2_000, 5))).length();
@@ -144,7 +149,7 @@ class DrawingTest {
   }
 
   @Test
-  @DisplayName("is drawn in a scene's own lists alone, however long the log is")
+  @DisplayName("History.within selects only the gaps that overlap a scene from a long list")
   void looksAtNothingElse() {
     List<History.Gap> gaps = new ArrayList<>();
     for (int index = 0; index < 1_000; index++) {
@@ -155,7 +160,7 @@ class DrawingTest {
   }
 
   @Test
-  @DisplayName("keeps groups apart")
+  @DisplayName("A drawn page has a separate section for each group")
   void groups() throws IOException {
     String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     String page = Logs.page(Logs.read(line + "\n" + line.replace("\"g\"", "\"h\"")));
@@ -164,7 +169,9 @@ class DrawingTest {
   }
 
   @Test
-  @DisplayName("of the first takeover in the recorded demonstration is the one that README shows")
+  @DisplayName(
+      "The drawing of the first failover in the recorded demonstration equals the image in the"
+          + " README")
   void goldenDrawing() throws IOException {
     String takeover =
         Files.readString(Logs.DEMO).lines().limit(TAKEOVER).collect(Collectors.joining("\n"));

@@ -38,7 +38,8 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("has a stretch for each role, one after the other")
+  @DisplayName(
+      "A member's lane in the history has one stretch for each role, in chronological order")
   void roles() throws IOException {
     assertEquals(
         List.of(
@@ -50,7 +51,9 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("has votes from when they were asked for, and the first promise of each voter")
+  @DisplayName(
+      "The history has an arrow for each vote, starting at the vote request, and an arrow for"
+          + " each voter's first promise")
   void arrows() throws IOException {
     List<Arrow> arrows = aLeads().history().arrows();
     assertEquals(
@@ -66,7 +69,9 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("has the time without a leader, from the first word on and after each loss")
+  @DisplayName(
+      "The history has a gap without a leader from the first event, and after each loss of"
+          + " leadership")
   void gaps() throws IOException {
     History history =
         aLeads()
@@ -82,7 +87,9 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("ends what may be left of a lease when another leader is active, or by itself")
+  @DisplayName(
+      "In the history, the remaining lease of a former leader ends when it expires or when"
+          + " another leader becomes active")
   void leases() throws IOException {
     History history =
         aLeads()
@@ -99,7 +106,9 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("lets a leader that prints nothing more lead until the others do without it")
+  @DisplayName(
+      "The history treats a leader that logs no more events as active until another member starts"
+          + " an election")
   void leaderWithoutEvents() throws IOException {
     History history =
         aLeads()
@@ -117,7 +126,9 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("shows two leaders that say that they are active at one time")
+  @DisplayName(
+      "The history keeps both leaderships if two members report that they are active at the same"
+          + " time")
   void hidesNoFault() throws IOException {
     History history =
         aLeads()
@@ -131,7 +142,9 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("ends a lane with its process, whatever was on its way then")
+  @DisplayName(
+      "In the history, a member's lane ends when its process is killed, even if an event of that"
+          + " member arrives later")
   void killed() throws IOException {
     String kill =
         "{\"at\":\"2026-01-31T09:05:00.050000Z\",\"group\":\"g\",\"event\":\"demo-killed\","
@@ -148,7 +161,9 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("leaves out calm times, but none in which nobody leads")
+  @DisplayName(
+      "The scenes of a history skip long periods without events, but never a period without a"
+          + " leader")
   void scenes() throws IOException {
     History history =
         aLeads()

@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Logs for tests: recorded ones, and lines made by hand. */
+/** Logs for tests: two recorded logs, and a builder for synthetic logs. */
 final class Logs {
 
   static final Instant START = Instant.parse("2026-01-31T09:05:00Z");
 
-  /** A demonstration with two kills, on a machine that had nothing else to do. */
+  /** A demonstration with two kills, recorded on an idle machine. */
   static final Path DEMO = Path.of("src/test/resources/drawing/demo.jsonl");
 
   /** A demonstration on a machine that was so busy that leaders lost their leases. */
@@ -47,7 +47,10 @@ final class Logs {
     return picture;
   }
 
-  /** Adds an event of a member, with its role and the leader that it knows. */
+  /**
+   * Adds an event of a member. {@code belief} is the member's role, optionally with its leader, as
+   * in "follower of a".
+   */
   Logs event(long millis, String member, EventKind kind, long term, String belief) {
     String[] words = belief.split(" of ");
     Optional<String> leader = words.length > 1 ? Optional.of(words[1]) : Optional.empty();
@@ -56,7 +59,7 @@ final class Logs {
     return this;
   }
 
-  /** Gives the last event a detail. */
+  /** Adds a detail to the last event. */
   Logs with(String name, String value) {
     lines.add(lines.removeLast().with(Map.of(name, value)));
     return this;
@@ -70,7 +73,7 @@ final class Logs {
     return read(text()).histories().getFirst();
   }
 
-  /** Leadership that goes from member to member, with that many events. */
+  /** Returns a log of about {@code events} events, in which the members lead in turn. */
   static String longLog(int events, int members) {
     Logs logs = new Logs();
     int count = 0;

@@ -26,7 +26,7 @@ class PictureTest {
       new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
 
   @Test
-  @DisplayName("reads each line of a demonstration")
+  @DisplayName("The log reader recognizes every line of a recorded demonstration")
   void readsADemonstration() throws IOException {
     Picture picture = Logs.picture(Logs.DEMO);
     assertEquals(0, picture.foreignLines());
@@ -53,7 +53,7 @@ class PictureTest {
         "{\"event\":\"demo-act\",\"group\":\"<b>\",\"at\":\"2026-01-31T09:05:00.000000Z\"}",
         "\"event\":\"demo-finished\"",
       })
-  @DisplayName("leaves out, and counts, lines that are no events")
+  @DisplayName("The log reader skips and counts lines that are not events")
   void leavesOut(String line) throws IOException {
     Picture picture = Logs.read(GOOD + "\n" + line + "\n\n" + GOOD.replace("started", "stopped"));
     assertEquals(1, picture.foreignLines());
@@ -63,7 +63,7 @@ class PictureTest {
   }
 
   @Test
-  @DisplayName("leaves out a line that is cut off or has a wrong value")
+  @DisplayName("The log reader skips a line that is truncated or has an invalid value")
   void leavesOutDamagedLines() throws IOException {
     for (int end = 1; end < GOOD.length(); end++) {
       assertEquals(1, Logs.read(GOOD.substring(0, end)).foreignLines(), GOOD.substring(0, end));
@@ -80,7 +80,7 @@ class PictureTest {
   }
 
   @Test
-  @DisplayName("holds no more of a line than the longest that a member writes")
+  @DisplayName("The log reader skips a line that is longer than any line that a member writes")
   void boundsLines() throws IOException {
     String longLine =
         new Logs()
@@ -93,14 +93,17 @@ class PictureTest {
   }
 
   @Test
-  @DisplayName("keeps the newest events, and reports how many it has left out")
+  @DisplayName(
+      "If a log has too many events, the log reader drops the oldest events and reports how many")
   void boundsEvents() throws IOException {
     Picture picture = Logs.read(Logs.longLog(Picture.MAX_ENTRIES + 10, 3));
     assertOmission("old events", picture);
   }
 
   @Test
-  @DisplayName("draws the first members only, and reports how many events of others there were")
+  @DisplayName(
+      "If a log has too many members, the log reader keeps the first members and reports how many"
+          + " events of the others it dropped")
   void boundsMembers() throws IOException {
     Picture picture = Logs.read(Logs.longLog(5 * (Lanes.MAX_LANES + 2), 1_000));
     assertEquals(Lanes.MAX_LANES, picture.histories().getFirst().lanes().size());
@@ -116,14 +119,18 @@ class PictureTest {
         "2026-01-31T09:05:00.1Z stdout F ",
         "progress 50%"
       })
-  @DisplayName("finds an event behind what a log keeper or a program has put there")
+  @DisplayName(
+      "The log reader finds an event after a prefix that a logging system or a program has added"
+          + " to the line")
   void findsEvents(String before) throws IOException {
     assertEquals(0, Logs.read(before + GOOD).foreignLines());
   }
 
   @Test
   @Tag("thorough")
-  @DisplayName("keeps the newest events by their times, not the last files")
+  @DisplayName(
+      "If a log has too many events, the log reader keeps the newest events by timestamp, not by"
+          + " their position in the input")
   void severalFiles() throws IOException {
     Logs all = new Logs();
     for (String member : List.of("a", "b")) {
@@ -137,7 +144,9 @@ class PictureTest {
   }
 
   @Test
-  @DisplayName("takes a program's start once, which has a second line under its former name")
+  @DisplayName(
+      "The log reader counts a program's start once, although the log repeats that event under"
+          + " its former name")
   void formerNames() throws IOException {
     String started = new Logs().event(0, "a", EventKind.PROGRAM_STARTED, 1, "leader of a").text();
     assertEquals(2, started.lines().count());
@@ -154,7 +163,7 @@ class PictureTest {
         "\t\"MESSAGE\" : %s,",
         "level=info msg=%s pod=web-0"
       })
-  @DisplayName("finds an event in a string of a log keeper")
+  @DisplayName("The log reader finds an event that a logging system has wrapped in a quoted string")
   void findsWrappedEvents(String wrapper) throws IOException {
     String string = '"' + GOOD.replace("\"", "\\\"") + "\\r\\n\"";
     Picture picture = Logs.read(wrapper.replace("%s", string));
@@ -163,14 +172,18 @@ class PictureTest {
   }
 
   @Test
-  @DisplayName("draws whole groups over the same time, and reports how many it has left out")
+  @DisplayName(
+      "If a log has too many groups, the log reader keeps complete groups and reports how many"
+          + " groups it dropped")
   void boundsGroups() {
     assertWholeGroups(1);
   }
 
   @Test
   @Tag("thorough")
-  @DisplayName("draws whole groups also if it must leave out old events")
+  @DisplayName(
+      "If a log has too many groups and events, the log reader still keeps all members of each"
+          + " remaining group")
   void boundsGroupsAndEvents() {
     assertWholeGroups(200);
   }

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
 class ClusterReportTest {
 
   @Test
-  @DisplayName("names the active leader that a majority agrees on")
+  @DisplayName(
+      "The status report identifies the active leader if a majority of the voters agrees on it")
   void findsTheLeader() {
     ClusterReport report =
         new ClusterReport(
@@ -40,7 +41,8 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("is for programs, too")
+  @DisplayName(
+      "The status report in JSON contains the leader, the term and the state of each member")
   void writesJson() {
     ClusterReport report =
         new ClusterReport(List.of(Answers.leader("a", 4), Answers.unreachable("c")));
@@ -56,7 +58,8 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("knows no leader if only a minority agrees")
+  @DisplayName(
+      "The status report has no leader if only a minority agrees on the leader and its term")
   void wantsAMajority() {
     ClusterReport report =
         new ClusterReport(
@@ -69,7 +72,9 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("counts the voters of the leader's configuration, also those that were not asked")
+  @DisplayName(
+      "The status report requires a majority of all voters in the leader's configuration,"
+          + " including voters that were not queried")
   void countsVoters() {
     ClusterReport report =
         new ClusterReport(List.of(Answers.leader("a", 4), Answers.follower("x", 4, "a")));
@@ -77,7 +82,7 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("knows no leader if nobody leads actively")
+  @DisplayName("The status report has no leader if no member is an active leader")
   void wantsAnActiveLeader() {
     ClusterReport report =
         new ClusterReport(
@@ -90,7 +95,9 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("says which job a hand-over waits for, and does not blame the application")
+  @DisplayName(
+      "During a hand-over, the status report prints the job that the leader waits for, and does"
+          + " not list the leader as ineligible")
   void handOver() {
     MemberAnswer plain = Answers.answer("a", MemberRole.LEADER, 4, "a", 0);
     StatusReply status =
@@ -117,7 +124,9 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("leaves the leader unknown if nobody answered, and names each remedy once")
+  @DisplayName(
+      "If no member replies, the status report leaves the leader unknown and prints each remedy"
+          + " once")
   void noneReachable() {
     ClusterReport report =
         new ClusterReport(List.of(Answers.unreachable("a"), Answers.unreachable("c")));
@@ -125,7 +134,9 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("takes the later term if the answers are from before and after a change")
+  @DisplayName(
+      "The status report uses the later term if the replies are from before and after a leader"
+          + " change")
   void takesTheLaterTerm() {
     ClusterReport report =
         new ClusterReport(
@@ -138,7 +149,7 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("reports for a sole voter that its lease has no end")
+  @DisplayName("The status report prints the lease of a sole voter as unlimited")
   void hasNoEnd() {
     MemberAnswer sole =
         Answers.answer("a", MemberRole.LEADER, 4, "a", WireLimits.MAX_PROMISE_NANOS);
@@ -148,7 +159,9 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("does not count a voter of whom the leader says that it has no vote")
+  @DisplayName(
+      "The status report does not count a voter toward the majority if the leader reports that"
+          + " this voter has lost its vote")
   void countsVotesThatCount() {
     MemberAnswer a = Answers.leader("a", 4);
     MemberAnswer claim =
@@ -191,7 +204,9 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("shows the times in force, once for all members that have the same")
+  @DisplayName(
+      "The status report prints the current timeouts once for all members that have the same"
+          + " values")
   void showsTimes() {
     ClusterReport report =
         new ClusterReport(
@@ -214,7 +229,9 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("has the cautions of members without a leader, also one that it does not know")
+  @DisplayName(
+      "The status report includes a member's cautions even without a leader, and even if the kind"
+          + " of caution is unknown")
   void unknownCaution() {
     PeersReply peers = new PeersReply("b", Optional.empty(), List.of(), Map.of("caution-new", 1L));
     ClusterReport report = new ClusterReport(List.of(Answers.follower("b", 4, "a").with(peers)));
@@ -223,7 +240,7 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("shows a member that is not eligible, and why")
+  @DisplayName("The status report marks a member that is not eligible, and gives the reason")
   void notEligible() {
     MemberAnswer b = Answers.answer("b", MemberRole.FOLLOWER, 4, "a", 0);
     Map<String, Long> counters = Map.of("not-eligible-task-hangs", 1L);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("With real members of several groups")
+@DisplayName("status --all, health and resign against real members of several groups")
 @Tag("thorough")
 class GatesTest {
 
@@ -97,7 +97,9 @@ class GatesTest {
   }
 
   @Test
-  @DisplayName("status finds all members from one, and --all names a voter that is down")
+  @DisplayName(
+      "election status finds all members from one address, and with --all it fails and reports a"
+          + " voter that is down")
   void voterIsDown() throws Exception {
     startAll();
     await(0, "a", "status" + ALL);
@@ -113,7 +115,9 @@ class GatesTest {
   }
 
   @Test
-  @DisplayName("--all cautions against an outgrown founder until it is restarted as joining")
+  @DisplayName(
+      "status --all warns about an initial member that could bootstrap a second cluster, until"
+          + " that member is restarted as joining")
   void outgrownFounder() throws Exception {
     for (String group : GROUPS) {
       members.put(
@@ -147,7 +151,9 @@ class GatesTest {
   }
 
   @Test
-  @DisplayName("a voter with a new disk is not ready, and fails --all until it is added again")
+  @DisplayName(
+      "A voter that has lost its disk is not ready, and status --all fails until the voter is"
+          + " removed and added again")
   void voterHasLostItsDisk() throws Exception {
     startAll();
     // The leader records the disk of a member together with its priority.
@@ -180,8 +186,8 @@ class GatesTest {
 
   @Test
   @DisplayName(
-      "an observer is ready but no voter, and --all wants a third voter while there is a third"
-          + " member")
+      "An observer passes health --ready but not --voter, and status --all fails while only two"
+          + " of three members vote")
   void observer() throws Exception {
     startAll();
     await(0, "a", "members add c=" + addresses.get("c") + " --observer --group g");
@@ -202,7 +208,7 @@ class GatesTest {
   }
 
   @Test
-  @DisplayName("--all fails while only the leader is eligible")
+  @DisplayName("status --all fails while only the leader is eligible")
   void nobodyElseIsEligible() throws Exception {
     startAll();
     members.get("bh").eligible(false);
@@ -216,7 +222,9 @@ class GatesTest {
   }
 
   @Test
-  @DisplayName("health --voter needs no leader, but a configuration that a leader has sent")
+  @DisplayName(
+      "health --voter succeeds without a current leader, but only after the member has received a"
+          + " configuration from a leader")
   void voterWithoutLeader() throws Exception {
     members.put("new", builder("a", "new", "a").start());
     await(1, "a", "health --voter --group new", "no configuration");
@@ -232,7 +240,9 @@ class GatesTest {
   }
 
   @Test
-  @DisplayName("resign waits for a leader, and for a next one that comes after the close timeout")
+  @DisplayName(
+      "election resign waits for a leader, and then for the next leader even if that takes longer"
+          + " than the close timeout")
   void resignWaits() throws Exception {
     addresses.keySet().retainAll(List.of("a"));
     members.put("a", builder("a", "default", "a").closeTimeout(Duration.ofMillis(100)).start());
@@ -251,7 +261,10 @@ class GatesTest {
         "gates: " + entry, () -> run(id, words) == status ? verdict() : "other status: " + text());
   }
 
-  /** The output without what differs between runs: the table, the leader, the system's reasons. */
+  /**
+   * Returns the output without the parts that differ between runs: the table, the leader, and the
+   * operating system's error messages.
+   */
   private String verdict() {
     List<String> lines = text().lines().toList();
     List<String> findings = lines.stream().filter(line -> line.matches("(- |Caution).*")).toList();
@@ -265,7 +278,7 @@ class GatesTest {
     return Commands.run(commandLine, List.of(line.split(" ")));
   }
 
-  /** Without the line breaks that fit it to the terminal. */
+  /** Returns the output with wrapped lines joined. */
   private String text() {
     return output.toString(StandardCharsets.UTF_8).replaceAll("\\n  +", " ");
   }

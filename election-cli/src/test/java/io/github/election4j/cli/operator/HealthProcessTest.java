@@ -26,7 +26,10 @@ class HealthProcessTest {
 
   @TempDir private Path folder;
 
-  /** Without the launcher, which needs a shell, and with an empty environment. */
+  /**
+   * Runs {@code election health} with an empty environment and without the launcher, which needs a
+   * shell.
+   */
   private static ElectionImage.Result probe(String member, String... options) throws Exception {
     List<String> words =
         new ArrayList<>(
@@ -50,7 +53,8 @@ class HealthProcessTest {
 
   @Test
   @DisplayName(
-      "learns by the exit status whether a member is live and ready, stands still, or ended")
+      "election health exits with status 0 for a running leader, and with status 1 for a paused"
+          + " or terminated member")
   void probes() throws Exception {
     String member = "only=" + FreePorts.nextAddress();
     try (ElectionImage running =

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-@DisplayName("election health, of real members,")
+@DisplayName("election health against real members")
 @Execution(ExecutionMode.CONCURRENT)
 class HealthSubcommandTest {
 
@@ -77,7 +77,8 @@ class HealthSubcommandTest {
 
   @Test
   @DisplayName(
-      "reports that a leader is live and ready, also where the environment names the members")
+      "election health reports that a leader is live and ready, and can read the members from the"
+          + " environment")
   void leader() {
     try (Election member = start("a", Map.of("a", first))) {
       Await.until("it leads", member::isLeader);
@@ -96,7 +97,9 @@ class HealthSubcommandTest {
   }
 
   @Test
-  @DisplayName("reports that a member without a leader is live, and why it is not ready")
+  @DisplayName(
+      "election health reports that a member without a leader is live, and gives the reason why"
+          + " it is not ready")
   void noLeader() {
     try (Election member = start("a", Map.of("a", first, "b", second))) {
       assertEquals(0, health("--member", "a=" + first));
@@ -110,7 +113,8 @@ class HealthSubcommandTest {
 
   @Test
   @DisplayName(
-      "reports that an absent or a stopped member is not live, and one that refuses to answer is")
+      "election health reports an absent or silent member as not live, and a member that refuses"
+          + " the request as live")
   void notLive() throws Exception {
     assertEquals(1, health("--member", "a=" + first));
     assertTrue(line().startsWith("not live: 'a': "), line());
@@ -135,7 +139,8 @@ class HealthSubcommandTest {
 
   @Test
   @DisplayName(
-      "queries members of the default group, too, if the group is that of a program's leader")
+      "election health reports a member as live even if ELECTION_GROUP is another group, but"
+          + " --ready needs the right group")
   void groupOfTheEnvironment() {
     try (Election member = start("a", Map.of("a", first))) {
       Await.until("it leads", member::isLeader);

@@ -75,7 +75,7 @@ class ManyGroupsTest {
     return Stream.of(ids).map(members::get).toList();
   }
 
-  /** Each start has an empty state directory. */
+  /** Starts a member in all groups. Each call uses a new, empty state directory. */
   private void start(String id, BiFunction<String, ElectionBuilder, ElectionBuilder> describe) {
     Path state = folder.resolve("disk-" + disks++);
     List<ElectionBuilder> builders = new ArrayList<>();
@@ -133,7 +133,9 @@ class ManyGroupsTest {
   }
 
   @Test
-  @DisplayName("replace gives the new member an equal share, also after an interruption")
+  @DisplayName(
+      "With many groups, members replace gives the new member an equal share of the top"
+          + " priorities, even after an interruption")
   void replaces() throws Exception {
     bootstrap((id, builder) -> builder);
     String[] replace = {"replace", "c", text("d")};
@@ -154,7 +156,8 @@ class ManyGroupsTest {
 
   @Test
   @DisplayName(
-      "spread, add, remove and set rank evenly, and keep witnesses and explicit priorities")
+      "With many groups, members spread, add, remove and set rank the members evenly, and keep"
+          + " witnesses and explicit priorities")
   void keepsPriorities() throws Exception {
     Member witness = members.get("c").withPriority(0);
     bootstrap((id, builder) -> id.equals("c") ? builder.priority(0) : builder);
@@ -173,7 +176,9 @@ class ManyGroupsTest {
   }
 
   @Test
-  @DisplayName("replace with the same id makes the vote of a member with a new disk count")
+  @DisplayName(
+      "With many groups, members replace with the same id restores the vote of a member that has"
+          + " a new disk")
   void readmits() throws Exception {
     bootstrap((id, builder) -> id.equals("c") ? builder.priority(0) : builder);
     Election.closeAll(running.get("c"));
@@ -190,7 +195,9 @@ class ManyGroupsTest {
   }
 
   @Test
-  @DisplayName("names the leaders that refuse it, unless their groups need no change")
+  @DisplayName(
+      "With many groups, election members reports leaders that refuse admin commands, but"
+          + " succeeds if no group needs a change")
   void notAllowed() throws Exception {
     bootstrap((id, builder) -> builder.allowAdmin(AllowAdmin.NONE));
     assertPrints(1, "--allow-admin tls", "remove", "c");
@@ -199,7 +206,9 @@ class ManyGroupsTest {
   }
 
   @Test
-  @DisplayName("replace with the same id does not remove a member whose vote counts")
+  @DisplayName(
+      "With many groups, members replace with the same id does not remove a member that still has"
+          + " its vote")
   void skipsFinishedGroups() throws Exception {
     // This minimum makes each leader refuse a removal.
     bootstrap((id, builder) -> builder.minimumQuorum(3));

@@ -84,7 +84,7 @@ class MembersSubcommandTest {
       for (String member : List.of("a", "b", "c")) {
         builder.member(member, addresses.get(member));
       }
-      // Its priority makes a the first leader.
+      // The higher priority makes member a the first leader.
       start(id, builder.priority(id.equals("a") ? 9 : 2));
     }
   }
@@ -93,7 +93,7 @@ class MembersSubcommandTest {
     start(id, StallProof.member(id).joining(addresses.get(id)));
   }
 
-  /** The leader, when all that run know it. */
+  /** Waits until all running voters agree on the leader, and returns that leader. */
   private Election leader() {
     Await.until("one leads", () -> running.values().stream().anyMatch(this::isKnownLeader));
     return running.values().stream().filter(Election::isLeader).findFirst().orElseThrow();
@@ -121,7 +121,8 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("list shows who belongs to the cluster, as the leader says")
+  @DisplayName(
+      "members list prints the members of the leader's configuration, as a table or as JSON")
   void lists() throws Exception {
     bootstrap("a", "b", "c");
     Election leader = leader();
@@ -140,7 +141,9 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("add takes in an observer, makes a voter of it, and shows each step")
+  @DisplayName(
+      "members add adds an observer and later promotes it to a voter, and members remove removes"
+          + " it again")
   void adds() throws Exception {
     bootstrap("a", "b", "c");
     join("d");
@@ -173,19 +176,24 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("remove lets the leader go, too, after it has handed over")
+  @DisplayName(
+      "members remove can remove the leader, which hands over the leadership and becomes an"
+          + " observer")
   void removesTheLeader() throws Exception {
     bootstrap("a", "b", "c");
     Election old = leader();
     assertEquals(0, run("remove", id(old)), this::messages);
     assertFalse(old.isLeader());
-    // Its successor has said that it is done; it learns of it by the next heartbeat.
+    // The new leader has confirmed the removal, but the old leader learns of it only with the next
+    // heartbeat.
     Await.until("it is an observer", () -> old.status().role() == Role.OBSERVER);
     assertFalse(members(leader()).contains(id(old)));
   }
 
   @Test
-  @DisplayName("replace gives the new member the priority of the old one, also under the same id")
+  @DisplayName(
+      "members replace gives the new member the priority of the old member, even if both have the"
+          + " same id")
   void replaces() throws Exception {
     bootstrap("a", "b", "c");
     join("d");
@@ -204,7 +212,9 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("set wants exactly these, moves them, and leaves vote and priority alone")
+  @DisplayName(
+      "members set changes the cluster to exactly the given members and addresses, and a moved"
+          + " member keeps its vote")
   void sets() throws Exception {
     bootstrap("a", "b", "c");
     Election leader = leader();
@@ -225,7 +235,7 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("move corrects the address of one, and leaves all else alone")
+  @DisplayName("members move changes the address of one member and nothing else")
   void moves() throws Exception {
     bootstrap("a", "b", "c");
     Election leader = leader();
@@ -248,7 +258,9 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("that is not finished in time names the members in force and the unreachable ones")
+  @DisplayName(
+      "If a membership change times out, election members reports the current members and the"
+          + " unreachable members")
   void unfinished() throws Exception {
     bootstrap("a", "b", "c");
     Election leader = leader();
@@ -259,7 +271,9 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("requests no removal that would have to wait for an unreachable voter")
+  @DisplayName(
+      "election members does not request a removal that would have to wait for an unreachable"
+          + " voter")
   void keepsMajority() throws Exception {
     bootstrapLedByA();
     running.get("b").close();
@@ -281,7 +295,9 @@ class MembersSubcommandTest {
    */
   @Test
   @Tag("real-time")
-  @DisplayName("requests the removal of a healthy voter only when its replacement votes")
+  @DisplayName(
+      "members replace requests the removal of a healthy voter only after the replacement has"
+          + " become a voter")
   void addsFirst() throws Exception {
     bootstrapLedByA();
     awaitRefusal("replacement is down", "replace", "c", text("d"));
@@ -295,7 +311,7 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("withdraws a removal that the leader has not finished in time")
+  @DisplayName("election members withdraws a removal that the leader has not finished in time")
   void withdraws() throws Exception {
     bootstrapLedByA();
     awaitRefusal("withdrawn", "remove", "a");
@@ -305,7 +321,7 @@ class MembersSubcommandTest {
     assertStays("a", "b", "c");
   }
 
-  /** The others are not eligible. */
+  /** Starts three members, and waits until member a leads. Members b and c are not eligible. */
   private void bootstrapLedByA() {
     bootstrap("a", "b", "c");
     running.get("b").eligible(false);
@@ -315,7 +331,10 @@ class MembersSubcommandTest {
         "all follow", () -> running.values().stream().allMatch(one -> one.health().ready()));
   }
 
-  /** How far a change comes within its timeout depends on the load, so this polls. */
+  /**
+   * Repeats the command until it prints the expected refusal, because the progress of a change
+   * within its timeout depends on the load.
+   */
   private void awaitRefusal(String entry, String... words) {
     String[] withTimeout =
         Stream.concat(Stream.of(words), Stream.of("--timeout", "1s")).toArray(String[]::new);
@@ -323,7 +342,8 @@ class MembersSubcommandTest {
   }
 
   /**
-   * A leader takes a waiting step at the first reply that allows it, so a few heartbeats suffice.
+   * Checks that the members remain {@code ids}. A few heartbeats suffice, because a leader applies
+   * a pending change at the first reply that allows it.
    */
   private void assertStays(String... ids) {
     Await.until(
@@ -337,7 +357,9 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("that makes no sense for the members in force changes nothing, and reports why")
+  @DisplayName(
+      "election members refuses a change that conflicts with the current members or the minimum"
+          + " quorum, and reports why")
   void nonsense() throws Exception {
     minimumQuorum = 3;
     bootstrap("a", "b", "c");
@@ -352,7 +374,10 @@ class MembersSubcommandTest {
     assertTrue(leader.isLeader());
   }
 
-  /** The exit status and the messages, without what differs between runs and systems. */
+  /**
+   * Runs the command, and returns its exit status and messages without the parts that differ
+   * between runs and systems.
+   */
   private String refusal(String... words) {
     messages.reset();
     return "exit %d: %s"
@@ -367,7 +392,9 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("is refused by members that take no commands, while list is answered")
+  @DisplayName(
+      "Members that allow no admin commands refuse membership changes, but still answer members"
+          + " list")
   void notAllowed() throws Exception {
     allowAdmin = AllowAdmin.NONE;
     bootstrap("a", "b", "c");
@@ -383,7 +410,9 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("without a leader reports that; list shows what those who answer hold")
+  @DisplayName(
+      "Without a leader, election members exits with status 1, and members list prints the"
+          + " configuration of a reachable member")
   void noLeader() throws Exception {
     bootstrap("a");
     assertEquals(1, run("list"));
@@ -408,7 +437,7 @@ class MembersSubcommandTest {
     return output.toString(StandardCharsets.UTF_8);
   }
 
-  /** In one line each, however narrow the terminal is. */
+  /** Returns the messages with wrapped lines joined. */
   private String messages() {
     return messages.toString(StandardCharsets.UTF_8).replaceAll("\\n  +", " ");
   }

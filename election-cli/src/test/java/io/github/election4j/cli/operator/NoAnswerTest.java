@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("An operator without an answer")
+@DisplayName("The command's report of a member that does not reply")
 class NoAnswerTest {
 
   static Stream<Arguments> failures() {
@@ -40,7 +40,9 @@ class NoAnswerTest {
 
   @ParameterizedTest
   @MethodSource("failures")
-  @DisplayName("gets a remedy, by the type of what failed or of its cause")
+  @DisplayName(
+      "The report of a failed call includes a remedy that depends on the type of the exception or"
+          + " of its cause")
   void remedies(IOException failure, String entry) {
     String remedy = Client.NoAnswer.of(failure, false).remedy().orElseThrow();
     assertWording("no answer: " + entry, remedy);
@@ -50,13 +52,17 @@ class NoAnswerTest {
   }
 
   @Test
-  @DisplayName("gets the reason alone where nobody knows more")
+  @DisplayName(
+      "The report of a failed call contains only the reason if no remedy is known for the"
+          + " exception")
   void reasons() {
     assertEquals("broken", Client.NoAnswer.of(new IOException("broken"), false).sentence());
   }
 
   @Test
-  @DisplayName("is asked for the address of a member that others named without it")
+  @DisplayName(
+      "If the address of a member is unknown, the report advises the operator to add it with"
+          + " --member")
   void noAddress() throws InterruptedException {
     Client client =
         new Client(
@@ -71,7 +77,7 @@ class NoAnswerTest {
   }
 
   @Test
-  @DisplayName("can give the search for the leader more time with a longer timeout")
+  @DisplayName("A longer --timeout also gives the search for the leader more time")
   void searchGrowsWithTimeout() {
     assertEquals(
         List.of(1L, 2L, 10L), Stream.of(1, 15, 80).map(NoAnswerTest::searchSeconds).toList());

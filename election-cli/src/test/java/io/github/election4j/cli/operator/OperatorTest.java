@@ -34,7 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@DisplayName("An operator's command")
+@DisplayName("election resign, transfer and reset")
 @Execution(ExecutionMode.CONCURRENT)
 class OperatorTest {
 
@@ -68,7 +68,8 @@ class OperatorTest {
   }
 
   @Test
-  @DisplayName("is carried out by the member, which reports what it did")
+  @DisplayName(
+      "A member carries out election resign and election reset, and the command prints the result")
   void done() throws Exception {
     try (Election election = start(AllowAdmin.LOOPBACK)) {
       long term = election.status().term();
@@ -84,7 +85,7 @@ class OperatorTest {
   }
 
   @Test
-  @DisplayName("moves the leadership to the given member")
+  @DisplayName("election transfer moves the leadership to the given member")
   void transfers() {
     String other = FreePorts.nextAddress();
     try (Election a = startOfTwo("a", other);
@@ -112,7 +113,9 @@ class OperatorTest {
   @EnumSource(
       value = AllowAdmin.class,
       names = {"NONE", "TLS"})
-  @DisplayName("is refused by a member that does not allow it, with the reason and status 1")
+  @DisplayName(
+      "An admin command exits with status 1 and the reason if the member does not allow admin"
+          + " commands from this client")
   void refused(AllowAdmin allowAdmin) throws Exception {
     try (Election election = start(allowAdmin)) {
       long term = election.status().term();
@@ -132,9 +135,10 @@ class OperatorTest {
   }
 
   @Test
-  @DisplayName("that nobody takes ends with the reason and status 1")
+  @DisplayName("An admin command exits with status 1 and the reason if no member is reachable")
   void nobody() throws Exception {
-    // The command searches until its timeout, and gives another reason if a stall ends the search.
+    // Poll, because the command searches until its timeout and reports a different reason if a
+    // stall ends the search.
     awaitWording(
         "admin: none reachable",
         () -> {
@@ -152,7 +156,9 @@ class OperatorTest {
   }
 
   @Test
-  @DisplayName("with the name of another group learns which option to correct, and nothing twice")
+  @DisplayName(
+      "An admin command with the wrong group prints a single message that mentions the option to"
+          + " correct")
   void otherGroup() throws Exception {
     try (Election election = start(AllowAdmin.LOOPBACK)) {
       assertEquals(1, run("resign", "--group", "other"));
@@ -162,7 +168,7 @@ class OperatorTest {
     }
   }
 
-  /** The reason for a refused connection differs between systems. */
+  /** Masks the reason for a refused connection, which differs between operating systems. */
   private static String withoutReason(String text) {
     return text.replaceAll("(member 'a': )[^;]*", "$1...");
   }
@@ -181,7 +187,7 @@ class OperatorTest {
     return output.toString(StandardCharsets.UTF_8);
   }
 
-  /** In one line each, however narrow the terminal is. */
+  /** Returns the messages with wrapped lines joined. */
   private String messages() {
     return messages.toString(StandardCharsets.UTF_8).replaceAll("\\n  +", " ");
   }

@@ -59,7 +59,7 @@ class RecoverSubcommandTest {
     state = folder.resolve("a");
   }
 
-  /** A founder of three, whose others are gone. */
+  /** Starts one of three initial members. The other two members never run. */
   private Election survivor() {
     return start(
         Election.builder("a")
@@ -80,7 +80,9 @@ class RecoverSubcommandTest {
   }
 
   @Test
-  @DisplayName("gives a survivor other members, who elect in a term that no old token can reach")
+  @DisplayName(
+      "After election recover, the survivor and its new members elect a leader with a term above"
+          + " all earlier fencing tokens")
   void recovers() throws Exception {
     survivor().close();
     assertEquals(0, recover("--members", "a=" + a + ",b=" + b, "--lease", "200ms"), this::messages);
@@ -94,7 +96,7 @@ class RecoverSubcommandTest {
   }
 
   @Test
-  @DisplayName("reports its result as JSON")
+  @DisplayName("election recover --json prints its result as JSON")
   void printsJson() throws Exception {
     survivor().close();
     assertEquals(0, recover("--members", "a=" + a, "--json"), this::messages);
@@ -110,7 +112,7 @@ class RecoverSubcommandTest {
   }
 
   @Test
-  @DisplayName("begins the era that a person names, for a record that nobody can trust")
+  @DisplayName("election recover --era starts the terms in the given era, and refuses the era 0")
   void era() throws Exception {
     survivor().close();
     assertEquals(2, recover("--members", "a=" + a, "--era", "0"));
@@ -123,7 +125,9 @@ class RecoverSubcommandTest {
   }
 
   @Test
-  @DisplayName("recovers the groups that are named, or all, where a directory has several")
+  @DisplayName(
+      "If a state directory has several groups, election recover requires --group or --all-groups"
+          + " and recovers those groups")
   void groups() throws Exception {
     List<ElectionBuilder> groups =
         Stream.of("mails", "orders", "sales")
@@ -155,7 +159,7 @@ class RecoverSubcommandTest {
   }
 
   @Test
-  @DisplayName("refuses the directory of a member that runs")
+  @DisplayName("election recover refuses the state directory of a running member")
   void running() throws Exception {
     try (Election running = survivor()) {
       assertEquals(1, recover("--members", "a=" + a));
@@ -165,7 +169,8 @@ class RecoverSubcommandTest {
   }
 
   @Test
-  @DisplayName("refuses a directory that is missing or empty, and makes nothing there")
+  @DisplayName(
+      "election recover refuses a missing or empty state directory, and creates nothing there")
   void noState() throws Exception {
     assertEquals(1, recover("--members", "a=" + a));
     assertWording("recover: no state", messages().replace(state.toString(), "STATE"));
@@ -179,7 +184,8 @@ class RecoverSubcommandTest {
   }
 
   @Test
-  @DisplayName("refuses a damaged record, and a file in place of the directory")
+  @DisplayName(
+      "election recover refuses a damaged record, and a file in place of the state directory")
   void damaged() throws Exception {
     survivor().close();
     Files.write(state.resolve("votes"), new byte[4_096]);
@@ -193,7 +199,9 @@ class RecoverSubcommandTest {
   }
 
   @Test
-  @DisplayName("refuses members without the one whose state it is, and reports who that is")
+  @DisplayName(
+      "election recover refuses a member list without the owner of the state directory, and"
+          + " reports the owner's id")
   void withoutOwner() throws Exception {
     survivor().close();
     assertEquals(1, recover("--members", "b=" + b));

@@ -23,7 +23,7 @@ class RemovalTest {
   private static final MemberAnswer LEADER = Answers.leader("a", 4);
 
   @Test
-  @DisplayName("that is healthy is postponed until its replacement votes")
+  @DisplayName("The removal of a healthy voter is postponed until its replacement is a voter")
   void addsFirst() {
     assertEquals(
         Optional.of(members("a", "b", "d", "c")),
@@ -31,7 +31,7 @@ class RemovalTest {
   }
 
   @Test
-  @DisplayName("that is unreachable does not wait for its replacement")
+  @DisplayName("The removal of an unreachable voter does not wait for its replacement")
   void unreachable() {
     assertEquals(
         Optional.empty(),
@@ -39,7 +39,8 @@ class RemovalTest {
   }
 
   @Test
-  @DisplayName("is not postponed if all remaining members vote already")
+  @DisplayName(
+      "The removal of a voter is not postponed if all remaining members are already voters")
   void nothingToAdd() {
     assertEquals(Optional.empty(), removalFor("a", "b").preparation(leaderWith(Optional.empty())));
   }

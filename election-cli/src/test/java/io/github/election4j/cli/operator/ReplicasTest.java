@@ -53,7 +53,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@DisplayName("The clients of real replicas")
+@DisplayName("The command and findLeader against real replicas")
 @Execution(ExecutionMode.CONCURRENT)
 class ReplicasTest {
 
@@ -93,7 +93,7 @@ class ReplicasTest {
     Await.until("all know a leader", () -> running.stream().allMatch(one -> one.health().ready()));
   }
 
-  /** The list comes from the environment, as in a pod. */
+  /** Runs a command. The replica list comes from the environment, as in a pod. */
   private int election(String line) {
     output.reset();
     CommandLine commandLine =
@@ -113,7 +113,7 @@ class ReplicasTest {
     return output.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
   }
 
-  /** What the first replica reports about the last, up to the end of that sentence. */
+  /** Returns the sentence of the output in which the first replica reports on the last replica. */
   private String diagnosis() {
     return printed()
         .replace(list, "LIST")
@@ -122,7 +122,10 @@ class ReplicasTest {
         .replaceAll("\\d+", "N");
   }
 
-  /** Polls until the command succeeds, and its output is right for the leader at that address. */
+  /**
+   * Polls until the command succeeds and {@code isRightFor} accepts the address of the current
+   * leader.
+   */
   private void awaitSuccess(String line, Predicate<String> isRightFor) {
     Await.until(
         "'%s' describes the cluster".formatted(line),
@@ -135,7 +138,9 @@ class ReplicasTest {
   }
 
   @Test
-  @DisplayName("show the leader by its address, its counters and its members, and reset a replica")
+  @DisplayName(
+      "With replicas, status prints the leader's address and counters, and members list, health"
+          + " and reset succeed")
   void led() throws Exception {
     list(4);
     start(4);
@@ -160,7 +165,9 @@ class ReplicasTest {
    */
   @Test
   @Tag("real-time")
-  @DisplayName("find the leader, and move the leadership to the replica at an address")
+  @DisplayName(
+      "With replicas, findLeader returns the leader, and election transfer moves the leadership"
+          + " to the given address")
   void transfers() throws Exception {
     list(3);
     start(3);
@@ -179,7 +186,8 @@ class ReplicasTest {
 
   @Test
   @DisplayName(
-      "report which address the bootstrap waits for, and give no advice about disks or members")
+      "During a bootstrap of replicas, status and findLeader report the missing address, and"
+          + " status gives no advice about disks")
   void bootstrap() throws Exception {
     list(2);
     start(1);
@@ -201,7 +209,8 @@ class ReplicasTest {
   @ParameterizedTest
   @EnumSource(names = {"LOOPBACK", "NONE"})
   @Tag("thorough")
-  @DisplayName("pass --ready-or-stalled for a stalled replica, whatever allow-admin says")
+  @DisplayName(
+      "health --ready-or-stalled succeeds for a stalled replica, whatever the value of allow-admin")
   void stalled(AllowAdmin allowed) {
     list(2);
     Election first = replica().allowAdmin(allowed).start();
@@ -224,7 +233,9 @@ class ReplicasTest {
   }
 
   @Test
-  @DisplayName("fail --ready-or-stalled during the bootstrap wait, and where no replica runs")
+  @DisplayName(
+      "health --ready-or-stalled fails during the bootstrap delay, and at an address where no"
+          + " replica runs")
   void notStalled() {
     list(2);
     running.add(replica().replicaStaleness(Duration.ofMinutes(5)).start());
@@ -236,7 +247,7 @@ class ReplicasTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("see no stall in a replica that was closed")
+  @DisplayName("The replica-stalled counter returns to 0 when a stalled replica is closed")
   void closedAfterAStall() {
     list(2);
     start(1);
@@ -251,11 +262,13 @@ class ReplicasTest {
   }
 
   @Test
-  @DisplayName("take a DNS name, and a probe finds the replica of its machine")
+  @DisplayName(
+      "findLeader, status and health accept a DNS name as the replica list, and health finds the"
+          + " local replica")
   void byName() throws Exception {
     list(1);
     list = list.replace("127.0.0.1", "localhost");
-    // The name may have an IPv6 address too, at which no replica runs.
+    // The name may also resolve to an IPv6 address, at which no replica runs.
     running.add(replica().replicas(addresses.getFirst()).start());
     Leader leader = SocketTransport.findLeader("default", list, TIMEOUT);
     assertEquals(addresses.getFirst(), leader.address());
@@ -267,7 +280,9 @@ class ReplicasTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("find the groups of one process at one address of the list")
+  @DisplayName(
+      "All groups of one process share one address of the replica list, and status --all finds"
+          + " them there")
   void groups() throws Exception {
     list(2);
     List<ElectionBuilder> groups =
@@ -281,7 +296,8 @@ class ReplicasTest {
   }
 
   /**
-   * A replica that starts at {@code first}, and whose list has {@link #addresses} once published.
+   * Returns a builder for a replica that starts at the address {@code first}. Its replica list
+   * changes to {@link #addresses} when {@code published} completes.
    */
   private ElectionBuilder listedLater(String first, CompletableFuture<?> published) {
     return Election.builder()
@@ -295,7 +311,8 @@ class ReplicasTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "find all groups of a process that was first on another network at its listed address")
+      "If a process started at an unlisted address, status and health find all its groups at its"
+          + " listed address later")
   void secondNetwork() throws Exception {
     list(3);
     start(2);
@@ -331,7 +348,9 @@ class ReplicasTest {
   }
 
   @Test
-  @DisplayName("find a replica that has moved while it listens on one port for any address")
+  @DisplayName(
+      "health finds a replica whose listed address has changed while its bind address stayed the"
+          + " same")
   void boundElsewhere() {
     list(1);
     List<String> first = List.of(FreePorts.nextAddress());
@@ -347,7 +366,9 @@ class ReplicasTest {
   }
 
   @Test
-  @DisplayName("take a hidden address from the id, and see no lost disk in an observer's vote")
+  @DisplayName(
+      "The command derives a replica's hidden address from its id, and does not treat a replica's"
+          + " observer role as a lost disk")
   void answers() throws Exception {
     list(1);
     start(1);
@@ -379,7 +400,7 @@ class ReplicasTest {
   }
 
   @Test
-  @DisplayName("refuse a list that is none")
+  @DisplayName("findLeader refuses an invalid replica list, and quotes the list in the message")
   void invalidList() {
     for (String text : List.of("", "3", "a=127.0.0.1:1", "127.0.0.1:1,127.0.0.1:1")) {
       IllegalArgumentException refused =

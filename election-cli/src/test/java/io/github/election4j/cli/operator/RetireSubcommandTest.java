@@ -69,7 +69,9 @@ class RetireSubcommandTest {
   }
 
   @Test
-  @DisplayName("removes the given groups, names unknown ones, and explains the fencing tokens")
+  @DisplayName(
+      "election retire removes the given groups, reports unknown groups, and explains the effect"
+          + " on fencing tokens")
   void given() throws Exception {
     Path file = Files.writeString(folder.resolve("groups"), "g3\ng4\ng9\n");
     assertEquals(0, retire("--group", "g2", "--groups", file.toString()), this::messages);
@@ -83,7 +85,9 @@ class RetireSubcommandTest {
   }
 
   @Test
-  @DisplayName("removes all others, but nothing if a group to keep is not on record")
+  @DisplayName(
+      "retire --all-except removes all other groups, but removes nothing if a group to keep has"
+          + " no record")
   void allExcept() throws Exception {
     assertEquals(1, retire("--all-except", "--group", "g1", "--group", "g22"));
     assertWording("retire: unknown group to keep", messages());
@@ -93,7 +97,7 @@ class RetireSubcommandTest {
   }
 
   @Test
-  @DisplayName("takes no group by default or from the environment")
+  @DisplayName("election retire requires explicit groups, and ignores ELECTION_GROUP")
   void noDefault() throws Exception {
     assertEquals(2, retire());
     assertEquals(2, retire("--all-except"));
@@ -102,7 +106,7 @@ class RetireSubcommandTest {
   }
 
   @Test
-  @DisplayName("refuses a directory without state, and does not create it")
+  @DisplayName("election retire refuses a missing state directory, and does not create it")
   void noState() throws Exception {
     state = folder.resolve("mistyped");
     assertEquals(1, retire("--group", "g1"));

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-@DisplayName("election status, of real members,")
+@DisplayName("election status against real members")
 @Execution(ExecutionMode.CONCURRENT)
 class StatusSubcommandTest {
 
@@ -63,7 +63,7 @@ class StatusSubcommandTest {
   }
 
   @Test
-  @DisplayName("ends a watch when its reader is gone")
+  @DisplayName("status --watch exits when the reader of its output has closed the pipe")
   void endsUnread() throws Exception {
     OutputStream closed =
         new OutputStream() {
@@ -103,8 +103,8 @@ class StatusSubcommandTest {
 
   @Test
   @DisplayName(
-      "finds all members from one, names the unreachable with the reason, and reports why none"
-          + " leads")
+      "election status finds all members from one address, reports unreachable members, and"
+          + " explains why there is no leader")
   void judgesTheCluster() throws Exception {
     awaitLeader();
     Await.until(
@@ -112,7 +112,7 @@ class StatusSubcommandTest {
         () -> status("a") == 0 && isConfirmedBy(3) && text().lines().count() == 6,
         this::text);
 
-    // Who leads may change on a busy machine, so each step asks anew.
+    // The leader may change on a busy machine, so each step queries it again.
     String dead = members.get("a").awaitLeader(Duration.ofMinutes(1)).id().equals("c") ? "b" : "c";
     members.get(dead).close();
     String missed = ": '%s' at %s: ".formatted(dead, addresses.get(dead));
@@ -128,7 +128,9 @@ class StatusSubcommandTest {
   }
 
   @Test
-  @DisplayName("counts the groups that each member leads, and names those without a leader")
+  @DisplayName(
+      "With several groups, election status counts the groups that each member leads, and lists"
+          + " the groups without a leader")
   void counts() throws Exception {
     awaitLeader();
     String all = String.join(",", addresses.entrySet().stream().map(Object::toString).toList());
@@ -147,7 +149,7 @@ class StatusSubcommandTest {
   }
 
   @Test
-  @DisplayName("reports with --watch each change in a line, while members die and return")
+  @DisplayName("status --watch prints a line for each change while a member stops and restarts")
   void watches() throws Exception {
     awaitLeader();
     Await.until("all agree", () -> status("a") == 0 && isConfirmedBy(3));
@@ -181,7 +183,11 @@ class StatusSubcommandTest {
     Await.until("one leads", () -> members.values().stream().anyMatch(Election::isLeader));
   }
 
-  /** Looks for the line about the leader. A member's diagnosis counts voters too, after a colon. */
+  /**
+   * Returns whether the line about the leader reports that {@code voters} of the three voters
+   * confirm it. The pattern excludes a member's diagnosis, which also counts voters but has a colon
+   * after the id.
+   */
   private boolean isConfirmedBy(int voters) {
     return Pattern.compile("(?m)(^|  )[abc] \\w.* %d of 3".formatted(voters))
         .matcher(text())
@@ -194,7 +200,7 @@ class StatusSubcommandTest {
         commandLine, List.of("status", "--member", target + "=" + addresses.get(target)));
   }
 
-  /** In one line each, however narrow the terminal is. */
+  /** Returns the output with wrapped lines joined. */
   private String text() {
     return output.toString(StandardCharsets.UTF_8).replaceAll("\\n  +", " ");
   }

@@ -55,7 +55,10 @@ class VoterCheckTest {
     return String.join("|", VoterCheck.missing(new ClusterReport(List.of(answers)), List.of()));
   }
 
-  /** A cluster that its first member leads; for example "a b:witness c:observer". */
+  /**
+   * Returns the replies of a cluster that member a leads. An example of {@code members} is "a
+   * b:witness c:observer".
+   */
   private static MemberAnswer[] cluster(String members) {
     List<ConfigurationMember> all =
         Stream.of(members.split(" "))
@@ -103,7 +106,9 @@ class VoterCheckTest {
         "a:remote b c:ineligible",
         "a b c d:observer:ineligible"
       })
-  @DisplayName("requires no more than a cluster of its size and with its witnesses can have")
+  @DisplayName(
+      "status --all requires no more fault tolerance than the size of the cluster and its"
+          + " witnesses allow")
   void survivesAsFarAsPossible(String members) {
     assertEquals("", missing(cluster(members)));
   }
@@ -117,7 +122,9 @@ class VoterCheckTest {
         "a b:ineligible c:witness d:observer",
         "a:remote b:ineligible c:remote"
       })
-  @DisplayName("needs a member besides the leader that is known to be eligible, if one is not")
+  @DisplayName(
+      "If a follower is ineligible, status --all fails unless another follower is known to be"
+          + " eligible")
   void needsSuccessor(String members) {
     String missing = missing(cluster(members));
     assertWording("--all: " + members, missing);
@@ -125,7 +132,7 @@ class VoterCheckTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a b c:observer", "a b:observer c:observer"})
-  @DisplayName("needs three voters among three members")
+  @DisplayName("status --all fails if a cluster of three members has fewer than three voters")
   void needsSpareVoter(String members) {
     assertWording("--all: " + members, missing(cluster(members)));
 
@@ -133,14 +140,18 @@ class VoterCheckTest {
   }
 
   @Test
-  @DisplayName("counts an observer as a successor among replicas, whose leader gives it a vote")
+  @DisplayName(
+      "Among replicas, status --all accepts an eligible observer as a successor, because the"
+          + " leader can make it a voter")
   void replicaMayFollow() {
     assertEquals("", missing(replicas("a b:ineligible c:ineligible d:observer")));
     assertWording("--all: ineligible replica", missing(replicas("a b:observer:ineligible")));
   }
 
   @Test
-  @DisplayName("needs each given member in the configuration, whether it replies or not")
+  @DisplayName(
+      "status --all fails if a member from the command line is not in the configuration, whether"
+          + " or not that member replies")
   void needsGivenMembers() {
     MemberAnswer[] two = cluster("a b");
     for (MemberAnswer removed : List.of(c, Answers.unreachable("c"))) {
@@ -152,7 +163,9 @@ class VoterCheckTest {
   }
 
   @Test
-  @DisplayName("reports what a cluster cannot survive, and what could not be checked")
+  @DisplayName(
+      "status --all prints a caution about failures that the cluster cannot survive, and about"
+          + " what it could not check")
   void cautions() {
     assertEquals("", cautions("a b c:witness"));
     assertEquals("", cautions("a b c:remote"));
@@ -166,20 +179,26 @@ class VoterCheckTest {
   }
 
   @Test
-  @DisplayName("holds if all voters follow, even if a member without a vote is down")
+  @DisplayName(
+      "status --all succeeds if all voters follow the leader, even if a member without a vote is"
+          + " down")
   void holds() {
     assertEquals("", missing(a, b, c, Answers.unreachable("d")));
   }
 
   @Test
-  @DisplayName("needs a leader, and an answer of each voter of its configuration")
+  @DisplayName(
+      "status --all fails without a leader, or without a reply from every voter in the leader's"
+          + " configuration")
   void needsAllVoters() {
     assertWording("--all: no leader", missing(Answers.unreachable("a"), b, c));
     assertWording("--all: not checked", missing(a, b));
   }
 
   @Test
-  @DisplayName("fails for a voter that answers, but does not follow")
+  @DisplayName(
+      "status --all fails if a voter replies but has lost its vote, has failed, or is in an"
+          + " earlier term")
   void needsFollowers() {
     assertEquals("'c' " + MemberAnswer.LOST_VOTE, missing(a, b, as("c", MemberRole.OBSERVER, 4)));
     assertWording("--all: failed", missing(a, b, as("c", MemberRole.FAILED, 4)));
@@ -187,7 +206,7 @@ class VoterCheckTest {
   }
 
   @Test
-  @DisplayName("fails during a change of members, and for a member that is still joining")
+  @DisplayName("status --all fails during a membership change, and while a member is still joining")
   void needsOneConfiguration() {
     Configuration older =
         new Configuration(
@@ -199,7 +218,7 @@ class VoterCheckTest {
   }
 
   @Test
-  @DisplayName("fails if the leader or a voter says that heartbeats do not arrive")
+  @DisplayName("status --all fails if the leader or a voter reports that heartbeats do not arrive")
   void needsHeartbeats() {
     PeerReport.Contact never = new PeerReport.Contact(OptionalLong.empty(), OptionalLong.empty());
     PeerReport unreached = new PeerReport("c", "h:c", never, Optional.of("timed out"), false);
