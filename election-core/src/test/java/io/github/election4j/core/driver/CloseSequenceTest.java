@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The close of a leader")
+@DisplayName("Closing a leader")
 @SuppressWarnings("FutureReturnValueIgnored") // The tests let time pass instead.
 class CloseSequenceTest {
 
@@ -78,7 +78,9 @@ class CloseSequenceTest {
   }
 
   @Test
-  @DisplayName("waits for the task to end, then stops the state machine, and then closes the port")
+  @DisplayName(
+      "A closing leader waits for its task to end, then stops the state machine, and then"
+          + " closes the port")
   void order() {
     close();
 
@@ -87,7 +89,9 @@ class CloseSequenceTest {
   }
 
   @Test
-  @DisplayName("waits for the task to end even if a transfer is in progress and is then refused")
+  @DisplayName(
+      "A closing leader waits for its task to end, even if a leadership transfer is in"
+          + " progress and is then refused")
   void refusedTransfer() {
     // The transfer waits for the write of a new configuration, which c then does not confirm.
     VirtualMember a = member("a");
@@ -107,7 +111,7 @@ class CloseSequenceTest {
   }
 
   @Test
-  @DisplayName("does not wait forever for a task that ignores its interrupt")
+  @DisplayName("A closing leader does not wait forever for a task that ignores its interrupt")
   void hangingTask() {
     job.endsAfterInterrupt = Duration.ofHours(1);
 

@@ -59,7 +59,9 @@ class ElectionTimerTest {
   }
 
   @Test
-  @DisplayName("fires once, at the deadline that was set last, whether that is earlier or later")
+  @DisplayName(
+      "The election timer fires once, at the most recently set deadline, whether that is"
+          + " earlier or later than the previous deadline")
   void newestDeadline() {
     timer.set(TimeUnit.HOURS.toNanos(1));
     timer.set(2 * MILLI);
@@ -70,7 +72,8 @@ class ElectionTimerTest {
   }
 
   @Test
-  @DisplayName("yields once to other work when it is late, and reports how late it is")
+  @DisplayName(
+      "A late election timer lets other work run once before it fires, and reports how late it is")
   void late() {
     timer.set(0);
     platform.pause(Duration.ofSeconds(1));
@@ -84,7 +87,9 @@ class ElectionTimerTest {
   }
 
   @Test
-  @DisplayName("does not count as late if its deadline had already passed when it was set")
+  @DisplayName(
+      "The election timer does not report itself as late if its deadline had already passed"
+          + " when it was set")
   void passed() {
     timer.set(-1_000 * MILLI);
     platform.elapse(Duration.ZERO);
@@ -93,7 +98,7 @@ class ElectionTimerTest {
   }
 
   @Test
-  @DisplayName("does not fire when it is cancelled")
+  @DisplayName("A cancelled election timer does not fire")
   void cancelled() {
     timer.set(0);
     timer.cancel();
@@ -102,7 +107,7 @@ class ElectionTimerTest {
   }
 
   @Test
-  @DisplayName("fires again even after its listener has thrown an error")
+  @DisplayName("The election timer fires again even after its listener has thrown an error")
   void survives() {
     onDeadline =
         () -> {
@@ -116,7 +121,9 @@ class ElectionTimerTest {
   }
 
   @Test
-  @DisplayName("aligns the heartbeats of all leaders in a process, whenever each leader began")
+  @DisplayName(
+      "The election timer aligns the heartbeats of all leaders in a process, regardless of"
+          + " when each leader started")
   void oneBeat() {
     long interval = 50 * MILLI;
     long early = interval - interval / ElectionTimer.EARLY_DIVISOR;
@@ -134,7 +141,8 @@ class ElectionTimerTest {
 
   @Test
   @DisplayName(
-      "checks a distant deadline just after the last beat before it, and then at the deadline")
+      "The election timer checks a distant deadline just after the last heartbeat time"
+          + " before it, and again at the deadline")
   void checkTime() {
     long interval = 50 * MILLI;
     assertEquals(160 * MILLI, ElectionTimer.checkTime(199 * MILLI, 0, interval));

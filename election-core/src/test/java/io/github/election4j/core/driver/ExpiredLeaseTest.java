@@ -87,7 +87,8 @@ class ExpiredLeaseTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName(
-      "that a reader has seen expire is not renewed, even by a confirmation that came in time")
+      "A lease that a reader has seen expire is not renewed, even by a heartbeat"
+          + " confirmation that arrived in time")
   void lateConfirmation(Reader reader) {
     expireFor(reader);
     view.renew(first, leading(1, 200), 99);
@@ -96,7 +97,9 @@ class ExpiredLeaseTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("that a reader has seen expire is not renewed, even by steps that began in time")
+  @DisplayName(
+      "A lease that a reader has seen expire is not renewed, even by state machine steps"
+          + " that began in time")
   void lateSteps(Reader reader) {
     expireFor(reader);
     view.publish(leading(1, 150));
@@ -106,7 +109,7 @@ class ExpiredLeaseTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("that a reader has seen expire does not affect the next term")
+  @DisplayName("A lease that a reader has seen expire does not affect the lease of the next term")
   void nextTerm(Reader reader) {
     expireFor(reader);
     view.publish(leading(2, 150));
@@ -117,7 +120,7 @@ class ExpiredLeaseTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("that was renewed while a reader was paused is valid for that reader")
+  @DisplayName("A lease that was renewed while a reader was paused is valid for that reader")
   void pausedReader(Reader reader) {
     clock.pause =
         () -> {

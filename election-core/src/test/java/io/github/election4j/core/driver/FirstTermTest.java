@@ -32,13 +32,15 @@ class FirstTermTest {
   }
 
   @Test
-  @DisplayName("is 1 by default")
+  @DisplayName("The first term of a cluster of persistent members is 1 by default")
   void isOne() {
     assertEquals(1, bootstrap(false, Duration.ZERO));
   }
 
   @Test
-  @DisplayName("is higher for a cluster that is created later, if the term is taken from the clock")
+  @DisplayName(
+      "If the first term is taken from the clock, a cluster that is created later has a"
+          + " higher first term")
   void rises() {
     long first = bootstrap(true, Duration.ZERO);
 

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 class HandOverRaceTest {
 
   @Test
-  @DisplayName("is found by the hand-over, or does not start (design, section 4 rule 17, Grace)")
+  @DisplayName(
+      "A run that starts during a hand-over on another thread either delays the release or"
+          + " does not execute (design, section 4 rule 17)")
   void isFoundOrDoesNotStart() {
     assertEquals(Optional.empty(), new HandOverRace().apply(1_000));
   }

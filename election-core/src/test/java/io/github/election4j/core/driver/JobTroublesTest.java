@@ -35,7 +35,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Real threads, on clocks that the test can set ahead. */
-@DisplayName("A job in trouble")
+@DisplayName("Jobs that fail or are stuck")
 class JobTroublesTest {
   private static final ElectionHealth WELL =
       new ElectionHealth(ElectionHealth.Condition.WELL, "it leads");
@@ -84,7 +84,8 @@ class JobTroublesTest {
 
   @Test
   @DisplayName(
-      "is logged once with its stack if it is stuck, and appears in health until its run ends")
+      "A stuck job is logged once with its stack trace, and appears in the health report"
+          + " until its run ends")
   void stuck() {
     work.schedule("sync", OFTEN, run -> waitForPartner());
     member.lead(1);
@@ -109,7 +110,7 @@ class JobTroublesTest {
   }
 
   @Test
-  @DisplayName("is logged as an error, and appears in health, if its run fails")
+  @DisplayName("A job whose run throws is logged as an error, and appears in the health report")
   void fails() {
     work.schedule(
         "bill",
@@ -140,7 +141,8 @@ class JobTroublesTest {
 
   @Test
   @DisplayName(
-      "counts as failing while the function of its schedule throws, and runs once that stops")
+      "A job is reported as failing while its schedule function throws, and runs when the"
+          + " function works again")
   void functionThrows() {
     AtomicBoolean broken = new AtomicBoolean(true);
     work.schedule(
@@ -159,7 +161,7 @@ class JobTroublesTest {
   }
 
   @Test
-  @DisplayName("is reported in health if the function of its schedule never returns")
+  @DisplayName("A schedule function that never returns appears in the health report")
   void functionBlocks() {
     work.schedule("sync", troubledBy(this::waitForPartner), run -> {});
     member.lead(1);
@@ -172,7 +174,9 @@ class JobTroublesTest {
   }
 
   @Test
-  @DisplayName("is interrupted at once if the leader ends the grace period of its hand-over")
+  @DisplayName(
+      "A running job is interrupted at once if the leader ends the grace period of a"
+          + " hand-over early")
   void noGrace() {
     work.schedule("report", OFTEN, run -> finish.acquire());
     member.lead(1);

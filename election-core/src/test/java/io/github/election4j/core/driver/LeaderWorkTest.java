@@ -122,7 +122,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("starts with each leadership, and is interrupted when that leadership ends")
+  @DisplayName("A task starts with each leadership, and is interrupted when that leadership ends")
   void eachTerm() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(patient("it"));
@@ -136,7 +136,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that is registered to run once runs in only one term")
+  @DisplayName("A task that is registered to run once runs in only one term")
   void once() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeaderOnce(patient("once"));
@@ -154,7 +154,8 @@ class LeaderWorkTest {
 
   @Test
   @DisplayName(
-      "that is registered to run once still runs later if a lease expires before the task starts")
+      "A task that is registered to run once still runs later if a lease expires before the"
+          + " task starts")
   void onceAfterExpiry() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeaderOnce(patient("once"));
@@ -169,7 +170,9 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that returns or throws by itself runs again in the next term, not before")
+  @DisplayName(
+      "A task that returns or throws without being interrupted runs again in the next term,"
+          + " and not before")
   void endsByItself() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(leadership -> log.add("returns " + leadership.term()));
@@ -190,7 +193,8 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("never overlaps itself: a run from an earlier term delays the next run")
+  @DisplayName(
+      "Runs of the same task never overlap: a run from an earlier term delays the next run")
   void oneBodyAtATime() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(stubborn());
@@ -208,7 +212,8 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("is interrupted when another thread closes its registration, and does not run again")
+  @DisplayName(
+      "A task is interrupted when another thread closes its registration, and does not run again")
   void takenBack() {
     TestWork tasks = tasks(LONG);
     Registration registration = tasks.work.whileLeader(patient("it"));
@@ -224,7 +229,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that closes its own registration is not interrupted")
+  @DisplayName("A task that closes its own registration is not interrupted")
   void takesItselfBack() {
     TestWork tasks = tasks(LONG);
     AtomicReference<Registration> self = new AtomicReference<>();
@@ -243,7 +248,8 @@ class LeaderWorkTest {
 
   @Test
   @DisplayName(
-      "is awaited by a hand-over, which is notified when the last run of the term has ended")
+      "A hand-over waits for the running tasks, and is notified when the last task of the"
+          + " term has ended")
   void reportsEnd() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(patient("it"));
@@ -260,7 +266,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("does not delay a hand-over if it is not running")
+  @DisplayName("A hand-over does not wait if no task is running")
   void reportsEndAtOnce() {
     TestWork tasks = tasks(LONG);
     tasks.reportEndOf(1);
@@ -268,7 +274,9 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that still runs from an earlier term is also awaited before a lease is released")
+  @DisplayName(
+      "Before releasing the lease, a hand-over also waits for a task that is still running"
+          + " from an earlier term")
   void earlierTermIsAwaited() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(stubborn());
@@ -289,7 +297,8 @@ class LeaderWorkTest {
 
   @Test
   @DisplayName(
-      "that has overrun its grace period in an earlier term prevents the release of a later lease")
+      "A task that has overrun its grace period in an earlier term prevents the release of"
+          + " a later lease")
   void earlierTermOverran() {
     TestWork tasks = tasks(SHORT);
     tasks.work.whileLeader(stubborn());
@@ -306,7 +315,9 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("gets its whole grace period, even if a run from an earlier term has overrun")
+  @DisplayName(
+      "A task gets its whole grace period, even if a task from an earlier term has overrun"
+          + " its own grace period")
   void graceBesideAnOverrun() {
     TestWork tasks = tasks(SHORT);
     tasks.work.whileLeaderOnce(stubborn());
@@ -343,7 +354,8 @@ class LeaderWorkTest {
 
   @Test
   @DisplayName(
-      "is awaited even after its registration was closed, because it may still act for its term")
+      "A hand-over waits for a running task even after the task's registration was closed,"
+          + " because the task may still act as leader")
   void takenBackIsAwaited() {
     TestWork tasks = tasks(LONG);
     Registration registration = tasks.work.whileLeader(stubborn());
@@ -359,7 +371,8 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that overruns its grace period is reported once, even if no hand-over waits for it")
+  @DisplayName(
+      "A task that overruns its grace period is reported once, even if no hand-over waits for it")
   void overruns() {
     TestWork tasks = tasks(SHORT);
     tasks.work.whileLeader(stubborn());
@@ -374,7 +387,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that overruns its grace period is no longer awaited by the hand-over")
+  @DisplayName("A hand-over stops waiting for a task when the task overruns its grace period")
   void overrunsAwaited() {
     TestWork tasks = tasks(SHORT);
     tasks.work.whileLeader(stubborn());
@@ -391,7 +404,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that has already overrun its grace period is not awaited at all")
+  @DisplayName("A hand-over does not wait for a task that has already overrun its grace period")
   void overranBefore() {
     TestWork tasks = tasks(Duration.ZERO);
     tasks.work.whileLeader(stubborn());
@@ -406,7 +419,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("is interrupted when the member closes, and no task starts afterwards")
+  @DisplayName("A task is interrupted when the member closes, and no task starts afterwards")
   void close() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(patient("it"));
@@ -422,7 +435,8 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("can detect that it runs on the thread of a task")
+  @DisplayName(
+      "isCurrentThreadInRun returns true on the thread of a task, and false on another thread")
   void knowsItsThread() {
     TestWork tasks = tasks(LONG);
     assertFalse(tasks.work.isCurrentThreadInRun());
@@ -433,7 +447,8 @@ class LeaderWorkTest {
 
   @Test
   @DisplayName(
-      "does not start if the member closed while the step that gained the leadership was stalled")
+      "A task does not start if the member closed after gaining the leadership but before"
+          + " starting its tasks")
   void endedDuringGain() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(patient("it"));

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("In the lifecycle of a leadership,")
+@DisplayName("The lifecycle of a leadership")
 class LeadershipLifecycleTest {
 
   private static final long FAR = Duration.ofHours(1).toNanos();
@@ -84,8 +84,8 @@ class LeadershipLifecycleTest {
 
   @Test
   @DisplayName(
-      "each gain is followed by a loss, even if the state machine stopped"
-          + " without announcing the loss")
+      "LeadershipGained is always followed by LeadershipLost, even if the state machine"
+          + " stopped without announcing the loss")
   void lossIsNeverDropped() {
     publish(leading(1));
     announce(new LeadershipGained(1));
@@ -97,7 +97,9 @@ class LeadershipLifecycleTest {
   }
 
   @Test
-  @DisplayName("no loss is announced without a gain, and no loss is announced twice")
+  @DisplayName(
+      "LeadershipLost is never announced without a preceding LeadershipGained, and never"
+          + " twice for one term")
   void noLossWithoutGain() {
     announce(new LeadershipLost(1, "never gained"));
     announce(new LeadershipGained(2));
@@ -113,7 +115,7 @@ class LeadershipLifecycleTest {
   }
 
   @Test
-  @DisplayName("a Leadership is valid only during its own term and lease")
+  @DisplayName("A Leadership is valid only during its own term and lease")
   void leadershipIsOfOneTerm() {
     Leadership first = views.leadership(1);
     assertFalse(first.isValid());
@@ -130,7 +132,9 @@ class LeadershipLifecycleTest {
   }
 
   @Test
-  @DisplayName("a loss interrupts a call of runIfLeader, even if the gain was never announced")
+  @DisplayName(
+      "Losing the leadership interrupts a call of runIfLeader, even if LeadershipGained was"
+          + " never announced")
   void callWithoutGain() throws Exception {
     publish(leading(1));
     assertTrue(
@@ -147,7 +151,8 @@ class LeadershipLifecycleTest {
 
   @Test
   @DisplayName(
-      "a call does not run if the leadership is lost and released before the call has registered")
+      "A call of runIfLeader does not run if the leadership is lost and released before the"
+          + " call has been registered")
   void releaseBeforeCallIsRegistered() throws Exception {
     publish(leading(1));
     assertEquals(

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("When a leadership with many runs ends,")
+@DisplayName("The end of a leadership with many running jobs")
 @Isolated("its thousands of threads can cost the members of other tests their leases")
 class ManyRunsTest {
 
@@ -48,7 +48,9 @@ class ManyRunsTest {
 
   @ParameterizedTest(name = "in a hand-over: {0}")
   @ValueSource(booleans = {true, false})
-  @DisplayName("the executor gets only a few tasks")
+  @DisplayName(
+      "Ending a leadership with 2,000 running jobs submits at most three tasks to the"
+          + " election's executor")
   void executorWorkIsFlat(boolean handsOver) throws InterruptedException {
     CountDownLatch started = new CountDownLatch(RUNS);
     for (int job = 0; job < RUNS; job++) {
@@ -77,7 +79,9 @@ class ManyRunsTest {
   }
 
   @Test
-  @DisplayName("an interrupt that blocks does not delay the interrupts of the other runs")
+  @DisplayName(
+      "When a leadership ends, a task whose interruption blocks does not delay the"
+          + " interruption of the other tasks")
   void blockedInterrupt() {
     Semaphore waiting = new Semaphore(0);
     CountDownLatch interrupted = new CountDownLatch(1);

@@ -39,7 +39,9 @@ class StaggeredStartTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("that start, restart and stop one after another warn only when a silence lasts long")
+  @DisplayName(
+      "Three persistent members that start, restart and stop one after another log warnings"
+          + " only after a long outage")
   void warnOnlyIfItLasts() {
     IDS.forEach(cluster::crash);
     IDS.forEach(this::start);

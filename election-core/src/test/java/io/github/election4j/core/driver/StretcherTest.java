@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The timeouts of a leader with the preset LOCAL and a ceiling")
+@DisplayName("The stretching of a leader's timeouts, with the preset LOCAL")
 class StretcherTest {
 
   private static final Duration CALM = Duration.ofNanos(500_000);
@@ -61,7 +61,8 @@ class StretcherTest {
 
   @ParameterizedTest(name = "{0} ms")
   @ValueSource(longs = {60, 100, 3_600_000})
-  @DisplayName("stay as they are if one follower is slow or dead")
+  @DisplayName(
+      "A leader's timeouts do not stretch if only one of its two followers is slow or dead")
   void oneSlowFollower(long millis) {
     followers.getFirst().latency = Duration.ofMillis(millis);
 
@@ -73,7 +74,8 @@ class StretcherTest {
 
   @Test
   @DisplayName(
-      "stretch before the lease expires if the quorum is late, and shrink after the delays stop")
+      "A leader's timeouts stretch before the lease expires if the quorum replies late, and"
+          + " shrink after the delays stop")
   void lateQuorum() {
     followers.forEach(follower -> follower.latency = Duration.ofMillis(55));
     pass(Duration.ofSeconds(1));
@@ -89,7 +91,9 @@ class StretcherTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("stay stretched for a delay that comes once a minute")
+  @DisplayName(
+      "A leader's timeouts stay stretched if a delay recurs once a minute, so the delay"
+          + " causes no further failover")
   void recurringDelay() {
     for (int minute = 0; minute < 2; minute++) {
       delayQuorum(Duration.ofMillis(300));
@@ -106,7 +110,7 @@ class StretcherTest {
   }
 
   @Test
-  @DisplayName("stretch when the votes wait for slow disks")
+  @DisplayName("A new leader's timeouts stretch if slow disks have delayed the votes")
   void slowFsync() {
     followers.forEach(follower -> follower.fsync = Duration.ofMillis(250));
 
@@ -120,7 +124,8 @@ class StretcherTest {
 
   @Test
   @DisplayName(
-      "stretch as soon as a peer dies if the process runs many elections, and shrink again later")
+      "In a process with many elections, a leader's timeouts stretch as soon as a peer"
+          + " dies, and shrink again later")
   void peerDies() {
     for (int election = 1; election < 100; election++) {
       leader.environment.delays().onElectionStarted();

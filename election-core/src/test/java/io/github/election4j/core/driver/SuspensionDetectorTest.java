@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Comparing the wall clock with the monotonic clock")
+@DisplayName("The detection of a suspended machine")
 class SuspensionDetectorTest {
 
   private static final long MILLI = 1_000_000;
@@ -50,7 +50,9 @@ class SuspensionDetectorTest {
   private final SuspensionDetector watch = new SuspensionDetector(clocks, 60 * MILLI);
 
   @Test
-  @DisplayName("detects no suspension while both clocks advance together, however far")
+  @DisplayName(
+      "No suspension is detected while the wall clock and the monotonic clock advance"
+          + " together, however far")
   void steady() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.pass(3_600_000);
@@ -58,7 +60,8 @@ class SuspensionDetectorTest {
   }
 
   @Test
-  @DisplayName("detects a suspension, once, when the wall clock has jumped ahead")
+  @DisplayName(
+      "A suspension is detected, once, when the wall clock jumps ahead of the monotonic clock")
   void suspended() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.pass(10);
@@ -68,7 +71,9 @@ class SuspensionDetectorTest {
   }
 
   @Test
-  @DisplayName("ignores one tick of a coarse wall clock, however short the lease is")
+  @DisplayName(
+      "One tick of a coarse wall clock is not mistaken for a suspension, however short the"
+          + " lease is")
   void coarseTick() {
     SuspensionDetector ofShortLease = new SuspensionDetector(clocks, 5 * MILLI);
     assertEquals(OptionalLong.empty(), ofShortLease.jump());
@@ -79,7 +84,7 @@ class SuspensionDetectorTest {
   }
 
   @Test
-  @DisplayName("does not add up small corrections to a suspension")
+  @DisplayName("Many small corrections of the wall clock are not mistaken for a suspension")
   void slewed() {
     assertEquals(OptionalLong.empty(), watch.jump());
     for (int i = 0; i < 100; i++) {
@@ -90,7 +95,7 @@ class SuspensionDetectorTest {
   }
 
   @Test
-  @DisplayName("ignores a wall clock that is set back")
+  @DisplayName("A wall clock that is set back is not mistaken for a suspension")
   void setBack() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.wallMillis -= 3_600_000;
@@ -98,7 +103,9 @@ class SuspensionDetectorTest {
   }
 
   @Test
-  @DisplayName("ignores a preemption between two readings, both at once and at the next check")
+  @DisplayName(
+      "A thread preemption between two clock readings is not mistaken for a suspension,"
+          + " either at once or at the next check")
   void preempted() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.nanosPerReading = 200 * MILLI;
@@ -110,7 +117,8 @@ class SuspensionDetectorTest {
 
   @Test
   @DisplayName(
-      "converts a monotonic time to the right wall time, even if the thread is preempted meanwhile")
+      "A monotonic time is converted to the correct wall-clock time, even if the thread is"
+          + " preempted during the conversion")
   void order() {
     long gain = clocks.nanos;
     clocks.pass(100);

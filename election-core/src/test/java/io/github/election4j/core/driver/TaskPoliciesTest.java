@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A member whose task")
+@DisplayName("The policies for tasks that fail or hang")
 class TaskPoliciesTest {
 
   private static final Optional<OnFailure> NO_POLICY = Optional.empty();
@@ -90,7 +90,9 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("fails without a policy keeps leading, stays ready, and reports the failure")
+  @DisplayName(
+      "A leader whose task fails without a failure policy keeps leading, stays ready, and"
+          + " reports the failure")
   void noPolicy() {
     VirtualMember leader = startAndElect(3);
     assertEquals(TaskStatus.NONE, leader.driver.work().status());
@@ -113,7 +115,8 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("is retried doubles the retry delay, and resets the delay after a long run")
+  @DisplayName(
+      "The retry delay of a failing task doubles after each failure, and is reset after a long run")
   void retries() {
     VirtualMember leader = startAndElect(3);
     Job job = failing();
@@ -134,7 +137,8 @@ class TaskPoliciesTest {
 
   @Test
   @DisplayName(
-      "is waiting for a retry cancels the retry when the leadership or the registration ends")
+      "The pending retry of a failed task is cancelled when the leadership ends or the"
+          + " task's registration is closed")
   void noLateRetry() {
     VirtualMember leader = startAndElect(3);
     Job closed = failing();
@@ -152,7 +156,8 @@ class TaskPoliciesTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
   @DisplayName(
-      "fails on all members leads twice in the first minute and once in the second; members:")
+      "If a task with the resign policy fails on all members, each member leads twice in"
+          + " the first minute and once in the second")
   void failsEverywhere(int size) {
     start(size);
     cluster.members().forEach(member -> member.register(failing(), RESIGN));
@@ -168,7 +173,9 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("fails on the two preferred members lets the third member lead")
+  @DisplayName(
+      "If a task with the resign policy fails on the two preferred members, the third"
+          + " member leads and runs the task")
   void reachesTheThird() {
     start(3);
     Job healthy = new Job();
@@ -183,8 +190,8 @@ class TaskPoliciesTest {
 
   @Test
   @DisplayName(
-      "fails is ineligible for doubling periods, even as the sole member,"
-          + " until the registration is closed")
+      "A sole member whose task fails with the resign policy is ineligible for doubling"
+          + " periods, until the registration is closed")
   void soleMemberBacksOff() {
     VirtualMember sole = startAndElect(1);
     Job job = failing();
@@ -200,7 +207,9 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("throws when it is interrupted counts no failure, and stays eligible")
+  @DisplayName(
+      "A task that throws when it is interrupted is not counted as failed, and its member"
+          + " stays eligible")
   void failureAfterTheEnd() {
     VirtualMember leader = startAndElect(3);
     Job job = new Job();
@@ -214,7 +223,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("hangs is ineligible until the run has ended")
+  @DisplayName("A member whose task hangs after a hand-over is ineligible until the task has ended")
   void hangs() {
     VirtualMember first = startAndElect(3);
     first.register(hanging(100), NO_POLICY);
@@ -234,7 +243,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("hangs keeps leading if it is the sole member, so that its other task runs")
+  @DisplayName("A sole member whose task hangs becomes leader again, so that its other task runs")
   void soleMemberHangs() {
     VirtualMember sole = startAndElect(1);
     Job healthy = new Job();
@@ -250,7 +259,8 @@ class TaskPoliciesTest {
 
   @Test
   @DisplayName(
-      "hangs leads if no other member is eligible, and retries the hand-over with back-off")
+      "A member whose task hangs leads if no other member is eligible, and retries the"
+          + " hand-over with back-off")
   @SuppressWarnings("FutureReturnValueIgnored") // The test lets time pass instead.
   void lastResort() {
     VirtualMember first = startAndElect(3);
@@ -271,7 +281,9 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("still hangs after a hand-over leads again when the last eligible member has left")
+  @DisplayName(
+      "A member whose task still hangs after a hand-over leads again when the last eligible"
+          + " member has left")
   @SuppressWarnings("FutureReturnValueIgnored") // The test lets time pass instead.
   void followerIsLastResort() {
     VirtualMember first = startAndElect(3);
@@ -291,7 +303,8 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("has a failure policy accepts only delays that are positive, ordered and bounded")
+  @DisplayName(
+      "A failure policy accepts only delays that are positive, in ascending order and not too long")
   void refusedDelays() {
     Duration second = Duration.ofSeconds(1);
     assertThrows(IllegalArgumentException.class, () -> OnFailure.retry(Duration.ZERO, second));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The diagnoses that depend on a wait. {@code DiagnosisTest} has the same cases in real time. */
-@DisplayName("In simulated time, a member")
+@DisplayName("A member's diagnosis, in simulated time")
 class VirtualDiagnosisTest {
 
   private final VirtualCluster cluster =
@@ -27,7 +27,9 @@ class VirtualDiagnosisTest {
           Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList(), StartOptions.DEFAULTS);
 
   @Test
-  @DisplayName("has no diagnosis once a quorum has started, and has not warned of the wait")
+  @DisplayName(
+      "A member that waits for its peers to start logs no warning, and the leader has no"
+          + " diagnosis once a quorum has started")
   void silentPeers() {
     List<String> warnings = new ArrayList<>();
     List.of("a", "b", "c").forEach(cluster::crash);
@@ -47,7 +49,9 @@ class VirtualDiagnosisTest {
   }
 
   @Test
-  @DisplayName("that the leader cannot reach says why it hears no leader")
+  @DisplayName(
+      "A member that the leader cannot reach states in its health report that heartbeats do"
+          + " not reach it")
   void unreachedMember() {
     cluster.startAll();
     cluster.pass(Duration.ofSeconds(2));

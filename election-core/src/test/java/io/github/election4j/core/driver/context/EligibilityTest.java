@@ -24,7 +24,9 @@ class EligibilityTest {
 
   @ParameterizedTest(name = "the builder says {0}")
   @ValueSource(booleans = {true, false})
-  @DisplayName("A call before the start overrides the builder, and causes no separate input")
+  @DisplayName(
+      "Setting the eligibility before the start overrides the builder's value, and sends no"
+          + " separate input to the state machine")
   void callBeforeTheStart(boolean atStart) {
     eligibility.set(Reason.APPLICATION, atStart);
     assertEquals(new Input.Started(!atStart), eligibility.start(atStart));

@@ -40,7 +40,9 @@ class PublishedViewTest {
   }
 
   @Test
-  @DisplayName("is final once the node has ended, so a step that finishes later changes nothing")
+  @DisplayName(
+      "A node's published view is final once the node has closed, so a step that finishes"
+          + " later cannot change the view")
   void endIsForGood() {
     assertTrue(views.publish(view(Role.CLOSED, 1)));
     assertFalse(views.publish(view(Role.LEADER, 2)));

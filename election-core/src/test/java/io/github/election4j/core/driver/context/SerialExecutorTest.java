@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A step of an election")
+@DisplayName("The executor that runs the steps of an election")
 class SerialExecutorTest {
 
   private final Scheduler scheduler = SystemPlatform.INSTANCE.newScheduler();
@@ -33,14 +33,16 @@ class SerialExecutorTest {
   }
 
   @Test
-  @DisplayName("runs at once on the submitting thread if no other step is running")
+  @DisplayName(
+      "A step of an election runs at once on the submitting thread if no other step is running")
   void here() {
     executor.execute(() -> order.add("by " + Thread.currentThread().getName()));
     assertEquals(List.of("by " + Thread.currentThread().getName()), order);
   }
 
   @Test
-  @DisplayName("that is submitted from within another step runs after that step")
+  @DisplayName(
+      "A step of an election that is submitted from within another step runs after that step")
   void fromWithin() {
     executor.execute(
         () -> {
@@ -52,7 +54,8 @@ class SerialExecutorTest {
 
   @Test
   @DisplayName(
-      "that a user's thread submits runs on an internal thread, which the user cannot interrupt")
+      "A step that is submitted with executeAsync runs on an internal thread, which the"
+          + " user cannot interrupt")
   void elsewhere() {
     executor.executeAsync(() -> order.add("by " + Thread.currentThread().getName()));
     Await.until("it is taken", () -> !order.isEmpty());
@@ -61,7 +64,8 @@ class SerialExecutorTest {
 
   @Test
   @DisplayName(
-      "that blocks does not block other submitters, and its thread runs their steps afterwards")
+      "A blocked step of an election does not block threads that submit other steps, and"
+          + " its thread runs those steps afterwards")
   void nobodyWaits() {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch end = new CountDownLatch(1);
@@ -84,7 +88,7 @@ class SerialExecutorTest {
   }
 
   @Test
-  @DisplayName("runs even if the previous step has thrown an error")
+  @DisplayName("A step of an election runs even if the previous step has thrown an error")
   void survives() {
     executor.execute(
         () -> {
@@ -95,7 +99,9 @@ class SerialExecutorTest {
   }
 
   @Test
-  @DisplayName("runs exactly once, and never at the same time as another step")
+  @DisplayName(
+      "With several submitting threads, each step of an election runs exactly once, and"
+          + " never at the same time as another step")
   void oneAtATime() throws Exception {
     int each = 20_000;
     AtomicInteger inside = new AtomicInteger();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The campaigns of a process")
+@DisplayName("The limit on concurrent campaigns in a process")
 class CampaignLimiterTest {
 
   private static final Set<String> PEERS = Set.of("b:1", "c:1");
@@ -55,7 +55,8 @@ class CampaignLimiterTest {
 
   @Test
   @DisplayName(
-      "send their pre-votes once when they get a permit, however often they have requested it")
+      "A campaign sends its pre-votes once when it gets a permit, however often it has"
+          + " requested the permit")
   void permits() {
     List<Permit> permits = requested(maxPermits + 1);
     Permit last = permits.getLast();
@@ -71,7 +72,9 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("are not affected if one campaign throws")
+  @DisplayName(
+      "A campaign that throws an exception does not prevent other campaigns from sending"
+          + " their pre-votes")
   void fault() {
     newPermit(
             () -> {
@@ -83,7 +86,9 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("can all end at once, however many are waiting")
+  @DisplayName(
+      "Releasing one permit lets 20,000 waiting campaigns run in turn if each of them ends"
+          + " immediately")
   void endAtOnce() {
     List<Permit> first = requested(maxPermits);
     for (int i = 0; i < 20_000; i++) {
@@ -95,7 +100,8 @@ class CampaignLimiterTest {
 
   @Test
   @DisplayName(
-      "lose their permits if no reply arrives in time, and free no second permit when they end")
+      "A campaign loses its permit if no reply arrives in time, and does not free a second"
+          + " permit when it ends")
   void expire() {
     List<Permit> hanging = requested(maxPermits);
     requested(maxPermits + 1);
@@ -108,7 +114,8 @@ class CampaignLimiterTest {
 
   @Test
   @DisplayName(
-      "get permits for first attempts before retries, and first where this member is preferred")
+      "Campaign permits go to first attempts before retries, and first to elections in"
+          + " which this member is the preferred leader")
   void order() {
     List<String> order = new ArrayList<>();
     // No campaign here has a pre-vote left to send, so each ends at once.
@@ -128,7 +135,7 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("lose their permit at once if they have no pre-vote left to send")
+  @DisplayName("A campaign loses its permit at once if it has no pre-vote left to send")
   void nothingToSend() {
     Permit permit = newPermit(() -> false);
     permit.request(PEERS, true, EXPIRY);
@@ -136,7 +143,9 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("do not wait for campaigns that involve different peers, which may hang")
+  @DisplayName(
+      "A campaign does not wait for permits that are held by campaigns with different"
+          + " peers, because those peers may hang")
   void otherPeers() {
     requested(10 * maxPermits);
     Permit other = newPermit(() -> true);

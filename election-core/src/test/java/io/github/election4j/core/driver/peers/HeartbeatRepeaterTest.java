@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("When the transport repeats heartbeats,")
+@DisplayName("Heartbeats that the transport repeats")
 class HeartbeatRepeaterTest {
 
   private static final long INTERVAL =
@@ -121,7 +121,8 @@ class HeartbeatRepeaterTest {
 
   @Test
   @DisplayName(
-      "a quorum of confirmations renews the lease from the earliest send time in that quorum")
+      "When a quorum confirms repeated heartbeats, the lease is renewed from the earliest"
+          + " send time in that quorum")
   void quorum() {
     show(view(views.current().lease(), "a", "b", "c", "d", "e"));
     repeatTo("b", "c", "d", "e");
@@ -140,7 +141,8 @@ class HeartbeatRepeaterTest {
 
   @Test
   @DisplayName(
-      "the state machine gets the latest confirmations of all peers together, and only once")
+      "The state machine receives the latest heartbeat confirmations of all peers in one"
+          + " input, and only once")
   void acks() {
     repeatTo("b", "c");
     assertFalse(beats.hasNewAcks());
@@ -154,7 +156,7 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName("no confirmation renews a lease that has expired")
+  @DisplayName("The confirmation of a repeated heartbeat does not renew a lease that has expired")
   void overLease() {
     show(view(new Lease(true, start - 1, start), "a", "b", "c"));
     long before = leaseEnd();
@@ -165,7 +167,9 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName("a confirmation of a repetition that has ended renews nothing")
+  @DisplayName(
+      "A confirmation does not renew the lease if it belongs to a heartbeat repetition that"
+          + " has ended")
   void late() {
     show(view(views.current().lease(), "a", "b", "c"));
     repeatTo("b");
@@ -184,7 +188,9 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName("the election counts as stalled when it has not run for five leases")
+  @DisplayName(
+      "The heartbeat repeater treats an election as stalled when the election has not run"
+          + " for five lease durations")
   void stalled() {
     beats.markRunning(start);
 

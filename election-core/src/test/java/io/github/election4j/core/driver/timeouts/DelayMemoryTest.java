@@ -37,7 +37,9 @@ class DelayMemoryTest {
   }
 
   @Test
-  @DisplayName("Each delay counts for 30 s, and the longest delay that still counts is used")
+  @DisplayName(
+      "An observed delay affects the timeouts for 30 s, and the longest delay of that"
+          + " period is used")
   void longestWins() {
     add(Delay.Kind.TIMER, 300, 0);
     add(Delay.Kind.QUORUM, 100, 20);
@@ -49,7 +51,8 @@ class DelayMemoryTest {
 
   @ParameterizedTest
   @CsvSource({"EXPIRY", "LEADER"})
-  @DisplayName("A delay that has caused the loss of a leadership counts for two minutes")
+  @DisplayName(
+      "A delay that has caused the loss of a leadership affects the timeouts for two minutes")
   void remembersALoss(Delay.Kind kind) {
     add(kind, 300, 0);
 
@@ -57,7 +60,8 @@ class DelayMemoryTest {
   }
 
   @Test
-  @DisplayName("If a delay recurs, the shorter of the two delays counts for five minutes")
+  @DisplayName(
+      "If a delay recurs, the shorter of the two delays affects the timeouts for five minutes")
   void recurs() {
     add(Delay.Kind.TIMER, 100, 0);
     add(Delay.Kind.TIMER, 500, 200);
@@ -88,8 +92,8 @@ class DelayMemoryTest {
 
   @Test
   @DisplayName(
-      "An estimate never counts as recurring, and does not make a measured delay count as"
-          + " recurring")
+      "An estimated delay never counts as recurring, and does not make a measured delay"
+          + " count as recurring")
   void estimatesDoNotRecur() {
     add(Delay.Kind.ELECTIONS, 1_000, 0);
     add(Delay.Kind.ELECTIONS, 1_000, 40);
@@ -101,7 +105,8 @@ class DelayMemoryTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   @DisplayName(
-      "Every delay counts for at least 29 s and the list stays short, whatever else is measured")
+      "In a long series of random delays, each delay is remembered for at least 29 s, and"
+          + " fewer than 150 entries are stored")
   void staysSmall(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     for (long millis = 0; millis < 900_000; millis += 50) {
@@ -116,7 +121,8 @@ class DelayMemoryTest {
   }
 
   @Test
-  @DisplayName("Two delays count as recurring even if an estimate lies between them")
+  @DisplayName(
+      "Two measured delays count as recurring even if an estimated delay was recorded between them")
   void estimateKeepsEvidence() {
     add(Delay.Kind.TIMER, 400, 0);
     add(Delay.Kind.ELECTIONS, 500, 40);

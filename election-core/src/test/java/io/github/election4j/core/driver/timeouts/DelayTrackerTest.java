@@ -22,7 +22,9 @@ class DelayTrackerTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  @DisplayName("Each kind of delay counts from the start of a process")
+  @DisplayName(
+      "The delay tracker records every kind of delay, even immediately after the process"
+          + " has started")
   void countsAtOnce(Delay.Kind kind) {
     Delay delay = new Delay(kind, PAUSE);
     delays.onDelay(delay, 0);
