@@ -26,14 +26,18 @@ class BootstrapMessagesTest {
   }
 
   @Test
-  @DisplayName("says to give all founders the same list, if no cluster exists yet")
+  @DisplayName(
+      "If no cluster exists yet, the warning about different member lists advises giving"
+          + " all founders the same list")
   void founders() {
     assertSays(ONE, OTHER, "member 'c': voter at c here, absent there");
     assertSays(ONE, OTHER, "Give all initial members the same list.");
   }
 
   @Test
-  @DisplayName("says to join, if either side already has a running cluster")
+  @DisplayName(
+      "If either member already has a running cluster, the warning about different member"
+          + " lists advises joining that cluster")
   void replacedMember() {
     Configuration running = ONE.withId(new ConfigurationId(3, 2));
     assertSays(running, OTHER, "as a joining member");

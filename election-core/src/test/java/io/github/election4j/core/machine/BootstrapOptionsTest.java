@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The options of founder a")
+@DisplayName("Whether a founder's options would let a minority bootstrap a second cluster")
 class BootstrapOptionsTest {
 
   private static final String IDS = "abcdef";
@@ -46,7 +46,9 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("allow no minority bootstrap while the voters are the founders, with any observers")
+  @DisplayName(
+      "A founder's options do not let a minority bootstrap a cluster while the voters are"
+          + " the founders, regardless of observers")
   void unchanged() {
     for (String founders : List.of("a", "ab", "abc", "abcd", "abcde")) {
       assertFalse(allows(founders, founders), founders);
@@ -56,7 +58,8 @@ class BootstrapOptionsTest {
 
   @Test
   @DisplayName(
-      "allow a minority bootstrap once a quorum of founders is no majority of the grown cluster")
+      "A founder's options let a minority bootstrap a cluster once a quorum of the founders"
+          + " is no longer a majority of the voters")
   void grown() {
     assertTrue(allows("a", "ab"));
     assertTrue(allows("a", "abc"));
@@ -66,7 +69,9 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("allow a minority bootstrap if a founder that no longer votes can complete a quorum")
+  @DisplayName(
+      "A founder's options let a minority bootstrap a cluster if a founder that no longer"
+          + " votes can complete a quorum")
   void replaced() {
     assertTrue(allows("abc", "acd"));
     assertTrue(allows("abc", "aBcd"));
@@ -76,8 +81,8 @@ class BootstrapOptionsTest {
 
   @Test
   @DisplayName(
-      "allow a minority bootstrap if another founder has moved, but not if founder"
-          + " a has moved or an address is only spelled differently")
+      "A minority can bootstrap a cluster if another founder has moved, but not if this"
+          + " founder has moved or an address is only respelled")
   void moved() {
     assertTrue(listed("abc").allowMinorityBootstrap(at("a", "elsewhere")));
     assertFalse(listed("abc").allowMinorityBootstrap(at("elsewhere", "b")));
@@ -92,7 +97,8 @@ class BootstrapOptionsTest {
 
   @Test
   @DisplayName(
-      "allow no minority bootstrap if founder a is listed as an observer, or has no cluster")
+      "A founder's options do not let a minority bootstrap a cluster if the founder is"
+          + " listed as an observer, or has no cluster")
   void takesNoPart() {
     assertFalse(allows("Ab", "abcde"));
     assertFalse(allows("a", ""));
@@ -100,8 +106,8 @@ class BootstrapOptionsTest {
 
   @Test
   @DisplayName(
-      "allow a minority bootstrap exactly if some quorum of founders that includes founder a"
-          + " is no majority of the voters, for all lists and minimum quorums")
+      "For all lists, a minority can bootstrap exactly when some quorum of founders,"
+          + " including this founder, is not a majority of the voters")
   void allQuorums() {
     List<String> subsets = IntStream.range(1, 1 << IDS.length()).mapToObj(this::subset).toList();
     List<Set<String>> withA =
@@ -133,7 +139,9 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("allow a minority bootstrap if discovery expects fewer members than a majority")
+  @DisplayName(
+      "Discovery lets a minority bootstrap a cluster if it expects fewer members than a"
+          + " majority of the current voters")
   void discovered() {
     BootstrapOptions three = new BootstrapOptions.Discovered(3);
     assertFalse(three.allowMinorityBootstrap(Configuration.NONE));
@@ -143,7 +151,9 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("treat a cluster that lacks just one founder as a possible replacement in progress")
+  @DisplayName(
+      "If a cluster lacks exactly one of its founders, a founder assumes that a replacement"
+          + " may be in progress")
   void replacing() {
     assertTrue(listed("abc").mayBeReplacingFounder(of("ab")));
     assertTrue(listed("abc").mayBeReplacingFounder(of("abC")));

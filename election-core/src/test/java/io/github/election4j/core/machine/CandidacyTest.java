@@ -40,7 +40,9 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: a candidate votes for itself, durably, and asks all others at once")
+  @DisplayName(
+      "Raft 5.2: a candidate writes its vote for itself, and requests the votes of all"
+          + " other members in the same step")
   void votesForItselfFirst() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
 
@@ -52,7 +54,9 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 3: a cluster of one writes its own vote before it leads")
+  @DisplayName(
+      "Design, section 3 rule 3: the only member of a cluster writes its own vote to disk"
+          + " before it leads")
   void aloneItWritesFirst() {
     MachineDriver a = MachineDriver.of("a").withSlowDisk().pass(4 * MachineDriver.MAX_ELECTION);
     assertEquals(Role.CANDIDATE, a.role());
@@ -83,7 +87,8 @@ class CandidacyTest {
 
   @Test
   @DisplayName(
-      "A role change to leader lists the winning votes, and no other role change lists votes")
+      "The RoleChanged event of a new leader lists the votes that elected it, and no other"
+          + " RoleChanged event lists votes")
   void saysWhoseVotes() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c", "d", "e");
     a.grantVote("e", 0);
@@ -100,7 +105,8 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 3: a candidate counts no vote from an observer or a non-member")
+  @DisplayName(
+      "Design, section 3 rule 3: a candidate counts no vote from an observer or a non-member")
   void countedFromVotersOnly() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c", "o:observer");
     PeerRequest.VoteRequest request = a.lastCall("b", PeerRequest.VoteRequest.class);
@@ -112,7 +118,7 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 3: a candidate counts no vote from an earlier term")
+  @DisplayName("Design, section 3 rule 3: a candidate counts no vote from an earlier term")
   void countedOfThisTermOnly() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     PeerRequest.VoteRequest old = a.lastCall("b", PeerRequest.VoteRequest.class);
@@ -194,7 +200,8 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Design 3: a follower times out even if the minimum and maximum timeouts are equal")
+  @DisplayName(
+      "Design, section 3: a follower times out even if the minimum and maximum timeouts are equal")
   void noSpread() {
     MachineSettings normal = MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1);
     MachineSettings fixed =

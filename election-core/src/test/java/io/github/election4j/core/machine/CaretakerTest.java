@@ -91,7 +91,7 @@ class CaretakerTest {
   // ---- campaigning
 
   @Test
-  @DisplayName("An ineligible replica campaigns only while a caretaker is wanted")
+  @DisplayName("An ineligible replica campaigns only while the cluster needs a caretaker")
   void campaignsOnlyIfWanted() {
     MachineDriver a = eligible(replica("a", "b", "c"), false).propose().pass(10 * MAX_ELECTION);
     assertEquals(Role.FOLLOWER, a.role());
@@ -129,7 +129,7 @@ class CaretakerTest {
   // ---- leading
 
   @Test
-  @DisplayName("A caretaker leads while a quorum answers, and never has a valid lease")
+  @DisplayName("A caretaker keeps leading while a quorum replies, and never has a valid lease")
   void hasNoLease() {
     MachineDriver a = keepLeading(wanted(caretaker("a", "b", "c"), false));
     assertEquals(Role.LEADER, a.role());
@@ -155,7 +155,9 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A caretaker that was active reports that it has no successor when it resigns")
+  @DisplayName(
+      "A caretaker that was an active leader before reports NO_SUCCESSOR when it resigns"
+          + " without a successor")
   void resignsWithoutSuccessor() {
     MachineDriver a = leftWithoutSuccessor();
     a.step(RESIGN);
@@ -170,7 +172,8 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "A caretaker that was active reports that it cannot hand over to a requested successor")
+      "A caretaker that was an active leader before refuses a hand-over to a requested"
+          + " successor, because it is no longer active")
   void refusesNamedSuccessor() {
     MachineDriver a = leftWithoutSuccessor();
     a.step(new Input.ResignRequested(Optional.of("b")));
@@ -182,7 +185,8 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A caretaker changes no members before the promises to other leaders have run out")
+  @DisplayName(
+      "A caretaker does not change the members until the promises to other leaders have expired")
   void waitsForPromises() {
     MachineDriver a = wanted(eligible(replica("a", "b"), false), true).propose();
     a.untilPreCandidate().grantPreVote("b");
@@ -235,7 +239,7 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("The status reports whether the next configuration is being written")
+  @DisplayName("A leader's status reports whether its next configuration is being written to disk")
   void reportsStaging() {
     MachineDriver a = caretaker("a", "b:observer").withSlowDisk();
     a.step(new Input.MembersChosen(a.withIdentities("a", "b")));
@@ -288,8 +292,8 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "An ineligible leader whose tasks end without a successor stays as a"
-          + " caretaker, and promotes an observer to succeed it")
+      "An ineligible leader that has no successor when its tasks end stays as a caretaker,"
+          + " and promotes an observer to succeed it")
   void becomesACaretaker() {
     MachineDriver a = leftWithoutSuccessor();
     assertEquals(List.of(), a.asked(TimeoutNow.class));
@@ -306,7 +310,8 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("An eligible replica whose tasks end without a successor steps down")
+  @DisplayName(
+      "An eligible replica that resigns steps down if it has no successor when its tasks end")
   void eligibleLeaderIsNoCaretaker() {
     MachineDriver a = active("a", "b:observer");
     a.step(RESIGN);

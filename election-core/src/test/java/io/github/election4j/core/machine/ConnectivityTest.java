@@ -49,8 +49,8 @@ class ConnectivityTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A cluster that starts in any of the 64 graphs has a leader within three"
-          + " election timeouts, exactly if a quorum is connected")
+      "With any combination of cut links, three new nodes elect a leader within three"
+          + " election timeouts if and only if a quorum is connected")
   void fromTheStart() {
     int graphsWithLeader = 0;
     for (int graph = 0; graph < GRAPHS; graph++) {
@@ -68,8 +68,8 @@ class ConnectivityTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "When the network changes to any graph, a leader that is connected to a quorum keeps"
-          + " leading, and otherwise a connected quorum elects a new leader")
+      "When any combination of links is cut, a leader that still reaches a quorum keeps"
+          + " leading; otherwise a connected quorum elects a new leader")
   void fromALeader() {
     for (int graph = 0; graph < GRAPHS; graph++) {
       for (String leader : IDS) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Counts operations instead of timing them, so any increase in cost fails a test at once. */
-@DisplayName("With three persistent voters,")
+@DisplayName("The number of messages and writes in a cluster of three persistent voters")
 class CostTest {
 
   private static final Map<String, Long> TIMEOUTS = Map.of("a", 160L, "b", 220L, "c", 290L);
@@ -74,7 +74,9 @@ class CostTest {
   }
 
   @Test
-  @DisplayName("a failover costs one round of pre-votes, one of votes, and two writes per survivor")
+  @DisplayName(
+      "A failover among three voters takes one round of pre-votes, one round of votes, and"
+          + " two disk writes per survivor")
   void afterAKill() {
     bootstrap();
     assertEquals(
@@ -92,8 +94,8 @@ class CostTest {
 
   @Test
   @DisplayName(
-      "a hand-over costs a TimeoutNow, a round of votes, a round of"
-          + " heartbeats and two writes per voter, but no pre-vote")
+      "A hand-over takes one TimeoutNow, one round of votes, one round of heartbeats and"
+          + " two disk writes per voter, but no pre-vote")
   void handOver() {
     bootstrap();
     assertEquals(
@@ -127,7 +129,9 @@ class CostTest {
   }
 
   @Test
-  @DisplayName("an idle second costs twenty rounds of heartbeats, and no write")
+  @DisplayName(
+      "An idle cluster of three voters sends twenty rounds of heartbeats per second, and"
+          + " writes nothing to disk")
   void atRest() {
     bootstrap();
     assertEquals(

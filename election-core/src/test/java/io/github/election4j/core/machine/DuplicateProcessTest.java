@@ -35,8 +35,8 @@ class DuplicateProcessTest {
 
   @Test
   @DisplayName(
-      "A later incarnation is refused while the earlier one sends heartbeats,"
-          + " and a warning gives both addresses")
+      "A member's later incarnation is refused while its earlier incarnation sends"
+          + " heartbeats, and a warning contains both addresses")
   void laterStartOfALivingLeader() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     a.heartbeat("b", 1);
@@ -82,8 +82,8 @@ class DuplicateProcessTest {
 
   @Test
   @DisplayName(
-      "A copy fails, with the reason, when a quorum has reported it for longer than a restart"
-          + " takes")
+      "A process on a copied state directory fails when a quorum has reported it as a"
+          + " duplicate for longer than a restart takes")
   void copyEnds() {
     MachineDriver copy = MachineDriver.restarted(1, Optional.empty(), "a", "b", "c");
     tellFor(copy, 5 * MachineDriver.MAX_ELECTION, "b", "c");
@@ -109,7 +109,8 @@ class DuplicateProcessTest {
 
   @Test
   @DisplayName(
-      "A process does not fail if the same reports of a copy are delivered again much later")
+      "A process does not fail if old replies that report it as a duplicate are delivered"
+          + " again much later")
   void answersThatComeAgain() {
     // A voter that resumes from a pause may process the requests of two incarnations alternately,
     // and report a duplicate once. The network may deliver that reply again seconds later.
@@ -128,7 +129,8 @@ class DuplicateProcessTest {
 
   @Test
   @DisplayName(
-      "A copy of a follower fails if the leader reports it and a quorum follows that leader")
+      "A copy of a follower fails if the leader reports it as a duplicate and a quorum"
+          + " follows that leader")
   void copyOfFollowerEnds() {
     MachineDriver copy = MachineDriver.restarted(1, Optional.empty(), "a", "b", "c");
     tellFor(copy, 5 * MachineDriver.MAX_ELECTION, member -> member.equals("b"), "b", "c");
@@ -141,7 +143,8 @@ class DuplicateProcessTest {
 
   @Test
   @DisplayName(
-      "A refused request from a later incarnation does not make the earlier incarnation stale")
+      "A refused request from a member's later incarnation does not cause its earlier"
+          + " incarnation to be refused as stale")
   void askedInVain() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b", "c");
     a.heartbeat("b", 1);

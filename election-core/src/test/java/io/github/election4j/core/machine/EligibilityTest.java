@@ -78,7 +78,9 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("A leader yields only to a member that has been eligible for the whole yield delay")
+  @DisplayName(
+      "A leader hands over to a preferred member only after that member has been eligible"
+          + " for the whole yieldAfter time")
   void yieldWaitsForEligibility() {
     MachineDriver a =
         MachineDriver.of(

@@ -22,11 +22,12 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A member")
+@DisplayName("A member that has closed or failed")
 class EndedTest {
 
   @Test
-  @DisplayName("that has closed answers NOT_LEADER to a request to resign or to change the members")
+  @DisplayName(
+      "A closed member returns NOT_LEADER for a request to resign or to change the members")
   void orders() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(new Input.CloseRequested());
@@ -38,7 +39,7 @@ class EndedTest {
   }
 
   @Test
-  @DisplayName("fails if its disk fails, and reports the reason")
+  @DisplayName("A member fails if its disk fails, and reports the reason")
   void disk() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(new Input.Failed("the disk is full"));
@@ -49,7 +50,8 @@ class EndedTest {
 
   @Test
   @DisplayName(
-      "that fails in the middle of a step still publishes that step's events, but sends no request")
+      "A member that fails in the middle of a step still publishes that step's events, but"
+          + " sends no request")
   void faultInStep() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.standStill(10_000);
@@ -68,7 +70,8 @@ class EndedTest {
   }
 
   @Test
-  @DisplayName("that fails on a broken invariant refuses the request that it was processing")
+  @DisplayName(
+      "A member that fails on a broken invariant refuses the request that it was processing")
   void brokenInvariant() {
     MachineDriver asking = MachineDriver.of("b", "a", "c").untilPreCandidate();
     PreVoteRequest request = asking.lastCall("a", PreVoteRequest.class);
@@ -94,7 +97,8 @@ class EndedTest {
   }
 
   @Test
-  @DisplayName("gets the yield delay and the heartbeat interval that its program has set")
+  @DisplayName(
+      "The state machine's settings contain the configured yield delay and heartbeat interval")
   void settings() {
     MachineSettings settings =
         MachineSettings.of(ElectionSettings.DEFAULTS, Duration.ofNanos(7), Duration.ZERO);

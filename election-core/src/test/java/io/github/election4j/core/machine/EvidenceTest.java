@@ -20,7 +20,8 @@ class EvidenceTest {
   private static final long STAGGER = 20;
 
   @Test
-  @DisplayName("Design 6: evidence that the leader has ended starts a pre-vote before the timeout")
+  @DisplayName(
+      "Design, section 6: evidence that the leader has ended starts a pre-vote before the timeout")
   void startsAtOnce() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -33,7 +34,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "Design 6: after evidence, a follower of lower rank waits a few round trips to campaign")
+      "Design, section 6: after evidence that the leader has ended, a follower of lower"
+          + " rank waits a few round trips before it campaigns")
   void higherRankGoesFirst() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -45,7 +47,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: a witness or an observer starts no pre-vote on evidence")
+  @DisplayName(
+      "Design, section 6: evidence that the leader has ended does not make a witness or an"
+          + " observer start a pre-vote")
   void witnessDoesNot() {
     MachineDriver w = MachineDriver.following(1, "w:0", "a", "b");
     MachineDriver o = MachineDriver.following(1, "o:observer", "a", "b");
@@ -58,7 +62,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: a voter grants an early pre-vote only if it has evidence of its own")
+  @DisplayName(
+      "Design, section 6: a voter grants a pre-vote before its timeout only if it has its"
+          + " own evidence that the leader has ended")
   void ownEvidenceGrants() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -68,7 +74,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: one broken link does not raise the term")
+  @DisplayName(
+      "Design, section 6: a broken link between the leader and one follower does not raise"
+          + " the term")
   void brokenLinkRaisesNoTerm() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -87,7 +95,8 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: a leader stays active despite evidence about its followers")
+  @DisplayName(
+      "Design, section 6: a leader stays active despite evidence that its followers have ended")
   void leaderIgnoresEvidence() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 
@@ -99,7 +108,8 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: evidence about a node other than the leader starts no pre-vote")
+  @DisplayName(
+      "Design, section 6: evidence that a node other than the leader has ended starts no pre-vote")
   void evidenceAboutOthers() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -111,7 +121,8 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: a later heartbeat refutes the evidence")
+  @DisplayName(
+      "Design, section 6: a later heartbeat refutes the evidence that the leader has ended")
   void heartbeatRefutes() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.step(new Input.PeerSuspected("a"));
@@ -124,7 +135,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: the winner waits for the promises to the leader that is suspected")
+  @DisplayName(
+      "Design, section 6: a new leader waits for the promises to the old leader to expire,"
+          + " despite evidence that the old leader has ended")
   void leaseIsUntouched() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
     long promisedUntil = c.nowNanos() + MachineDriver.PROMISE * MachineDriver.MILLISECOND;
@@ -140,7 +153,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: a leader that has just resigned starts no pre-vote on evidence")
+  @DisplayName(
+      "Design, section 6: a leader that has just resigned starts no pre-vote on evidence"
+          + " that a peer has ended")
   void notWhileBackingOff() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
     a.step(new Input.TasksOverran(1));

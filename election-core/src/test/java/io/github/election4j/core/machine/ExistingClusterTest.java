@@ -34,7 +34,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 5 rule 12. {@code EmptyStartRun} has the same cases with random faults. */
-@DisplayName("When a cluster may already exist,")
+@DisplayName("A bootstrap when a cluster may already exist")
 class ExistingClusterTest {
 
   private static final Hints LED_BY_X =
@@ -62,7 +62,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "a founder ends its bootstrap at the first refusal of its identity or its membership")
+      "A founder abandons its bootstrap as soon as an existing cluster refuses its identity"
+          + " or its membership")
   void refusedFounder() {
     for (Verdict verdict : List.of(Verdict.WRONG_IDENTITY, Verdict.NOT_A_MEMBER)) {
       MachineDriver b = founder("b", "a", "c");
@@ -79,7 +80,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "a lone founder waits long enough for a leader whose timeouts are stretched to the ceiling")
+      "A sole founder waits long enough to be contacted by an existing leader whose"
+          + " timeouts are stretched to the maximum")
   void loneFounderWaitsForTheCeiling() {
     List<Member> alone = membersOf("a");
     MachineSettings stretching = SETTINGS.stretchingUpTo(2_000 * MILLISECOND);
@@ -92,7 +94,7 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "a joining member waits as long as a founder before it helps to elect a first leader")
+      "A joining member waits as long as a founder before it helps to elect a first leader")
   void joinerWaits() {
     MachineDriver b = new MachineDriver(membersOf("b"), Configuration.NONE, SETTINGS, NO_RECORD);
     Configuration list = Configurations.bootstrap(membersOf("a", "b", "c"));
@@ -104,8 +106,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "a vote request from that cluster ends a founder's bootstrap, and does not count as"
-          + " agreement")
+      "A vote request from an existing cluster ends a founder's bootstrap, and does not"
+          + " count as agreement with the founder's list")
   void askedForAVote() {
     MachineDriver a = founder("a", "b", "c");
     a.request(new PreVoteRequest(a.header("b", 0), 1, a.configuration()));
@@ -118,7 +120,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("a pause of the founder's process does not count towards the contact wait")
+  @DisplayName(
+      "A pause of a founder's process does not count towards the time that the founder"
+          + " waits for an existing cluster to contact it")
   void pausedFounder() {
     MachineDriver a = founder("a").pass(200).standStill(10_000);
 
@@ -127,7 +131,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("a founder that has dropped its list refuses that list even after a restart")
+  @DisplayName(
+      "A founder that has dropped its member list because a cluster exists refuses that"
+          + " list even after a restart")
   void yieldedAndRestarted() {
     MachineDriver b = founder("b", "a", "c");
     Configuration list = b.configuration();
@@ -141,7 +147,7 @@ class ExistingClusterTest {
   // ---- members of the cluster
 
   @Test
-  @DisplayName("the leader sends the configuration at once to a peer that does not have it")
+  @DisplayName("The leader sends the configuration at once to a peer that does not have it")
   void answeredByAnEmptyMember() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c").pass(MachineDriver.HEARTBEAT);
     Heartbeat plain = a.lastCall("b", Heartbeat.class);
@@ -161,7 +167,8 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("leader and follower send the configuration at once to a member that reconnects")
+  @DisplayName(
+      "Both a leader and a follower send the configuration at once to a member that reconnects")
   void reconnected() {
     for (MachineDriver a :
         List.of(
@@ -201,8 +208,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "a founder holds a discovered list only while all discovered members"
-          + " outside the list have replied that they have no list")
+      "A founder holds a discovered list only while all discovered members outside the list"
+          + " have replied that they have no list")
   void asksTheOthers() {
     MachineDriver a = discovering();
     answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
@@ -218,7 +225,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("a discovered member with a cluster ends the discovery, even if it disappears later")
+  @DisplayName(
+      "A founder abandons its bootstrap when it discovers a member that has a cluster, even"
+          + " if that member disappears later")
   void otherHasACluster() {
     MachineDriver a = discovering();
 
@@ -230,7 +239,7 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "a founder waits indefinitely for a silent discovered member, and warns about that member")
+      "A founder waits indefinitely for a silent discovered member, and warns about that member")
   void otherIsSilent() {
     MachineDriver a = discovering();
     answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
@@ -243,7 +252,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("a discovered member's reply counts for only a few lookups, and not after a restart")
+  @DisplayName(
+      "A discovered member's reply that it has no member list is valid for only a few"
+          + " lookups, and not after the founder restarts")
   void consentAges() {
     MachineDriver a = lookUp(discovering(), "x");
     answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
@@ -257,8 +268,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "a founder waits for a member of previews 1 to 3 that has voted but has"
-          + " no list, and does not mistake it for a cluster")
+      "A founder waits for a member running preview 1 to 3 that has voted but has no member"
+          + " list, and does not mistake it for a cluster")
   void earlierReleaseWithoutAList() {
     MachineDriver a = lookUp(discovering(), "x");
 

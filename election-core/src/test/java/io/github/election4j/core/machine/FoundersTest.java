@@ -31,7 +31,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The first election of a cluster: design, section 5 rule 12. */
-@DisplayName("During the bootstrap of a cluster,")
+@DisplayName("The bootstrap of a cluster")
 class FoundersTest {
 
   /** The list that our member b was given. It has d in place of c. */
@@ -78,7 +78,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a quorum elects no leader until the last founder has confirmed that it has the same list")
+      "A quorum of founders does not elect a leader at once, but waits for the last founder"
+          + " to confirm that it has the same member list")
   void waitsForTheLastFounder() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     a.grantPreVote("b");
@@ -91,7 +92,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("two of three founders elect a leader when the wait for the third is over")
+  @DisplayName("Two of three founders elect a leader when the wait for the third is over")
   void twoOfThree() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT - 1);
     a.grantPreVote("b");
@@ -104,7 +105,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a founder waits for the other founders even with the activation WHEN_ELECTED")
+  @DisplayName("A founder waits for the other founders even with the activation WHEN_ELECTED")
   void waitsWhateverItsActivation() {
     MachineDriver a = founder(Activation.WHEN_ELECTED, NO_RECORD, "a", "b", "c");
 
@@ -114,7 +115,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("the election needs no wait and no extra request if all founders reply")
+  @DisplayName("If all founders reply, the first election needs no wait and no extra request")
   void costsNothingWhereAllAnswer() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     List<String> preVotes = a.asked(PreVoteRequest.class);
@@ -132,7 +133,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a pre-candidate also asks the observers for their list, and waits for their replies")
+      "In the first election, a pre-candidate also asks the observers for their member"
+          + " list, and waits for their replies")
   void observersAreAsked() {
     MachineDriver a = founder("a", "b", "o:observer").untilPreCandidate();
     List<String> asked = a.asked(PreVoteRequest.class);
@@ -149,7 +151,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a refusal from a founder that is unavailable, or has no list, does not count as agreement")
+      "A refusal from a founder that is unavailable, or has no member list, does not count"
+          + " as agreement with the list")
   void unavailableIsNoAnswer() {
     for (Verdict verdict : List.of(Verdict.UNAVAILABLE, Verdict.NOT_A_MEMBER)) {
       MachineDriver a = founder("a", "b", "c").untilPreCandidate();
@@ -162,7 +165,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a peer's request with the same list counts as agreement, just as its reply does")
+  @DisplayName(
+      "A founder treats a peer's request with the same member list as agreement, just like"
+          + " a reply with that list")
   void requestsShowTheList() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
 
@@ -176,7 +181,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a founder refuses a peer with a different list, returns its own list, and then abstains")
+      "A founder refuses a peer with a different member list, returns its own list, and"
+          + " then abstains from the election")
   void askedWithAnotherList() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -192,8 +198,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a difference between the lists causes one warning, and appears in the"
-          + " view with the peer's id")
+      "A founder whose peer has a different member list warns once, and publishes the"
+          + " difference and the peer's id in its view")
   void saysWhatDiffers() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -211,7 +217,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a reply with a different list makes a founder abstain, just as a request does")
+  @DisplayName(
+      "A reply with a different member list makes a founder abstain from the election, just"
+          + " as a request with that list does")
   void toldByAnAnswer() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -224,7 +232,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a candidate or a leader steps down when a peer presents a different list")
+  @DisplayName(
+      "During the bootstrap, a candidate or a leader steps down when a peer presents a"
+          + " different member list")
   void standsDown() {
     MachineDriver candidate = founder("a", "b", "c").pass(WAIT);
     candidate.grantPreVote("c");
@@ -242,8 +252,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a non-member whose list includes this founder is sent the founder's list so"
-          + " that it can abstain, while the founder keeps voting")
+      "If a non-member's list includes a founder, the founder returns its own list so that"
+          + " the non-member can abstain, and keeps voting")
   void strangerThatNamesUs() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -256,7 +266,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a non-member whose list has no member in common is refused, and the founder keeps voting")
+      "A founder refuses a non-member whose list has no member in common with the founder's"
+          + " list, and keeps voting")
   void strangerThatDoesNot() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -269,8 +280,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a reply in which a member of previews 1 to 3 forwards a third member's"
-          + " list counts as neither agreement nor disagreement")
+      "If a member running preview 1 to 3 replies with a third member's list, a founder"
+          + " counts that as neither agreement nor disagreement")
   void passedOn() {
     MachineDriver c = founder("c", "a", "b").untilPreCandidate();
 
@@ -284,7 +295,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a non-member with a different list causes only one warning, even if its requests are rare")
+      "A founder warns only once about a non-member with a different member list, even if"
+          + " that non-member's requests are infrequent")
   void strangerIsSaidOnce() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -297,7 +309,8 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a disagreement that was resolved causes a new warning if it returns")
+  @DisplayName(
+      "A founder warns again if a disagreement about the member list returns after it was resolved")
   void saidAgainWhenItWasSettled() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -310,7 +323,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a bootstrapped cluster withholds its addresses, so the reported differences omit them")
+      "A running cluster does not reveal its addresses to a founder with a different list,"
+          + " so the reported differences omit them")
   void addressesThatAreNotTold() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     MachineDriver b = MachineDriver.of("b", "d");
@@ -330,7 +344,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("two lists that differ only in the spelling of their addresses are the same list")
+  @DisplayName(
+      "Founders treat two member lists as equal if the lists differ only in the spelling of"
+          + " their addresses")
   void addressesInOtherWords() {
     List<Member> ours = List.of(Member.of("a", "[::1]:7400"), Member.of("b", "Host-b:7400"));
     List<Member> theirs =
@@ -367,7 +383,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a founder that moved before it first took part joins the running cluster that lists it")
+      "A founder whose address changed before its first start joins the running cluster"
+          + " that lists it")
   void movedBeforeItTookPart() {
     MachineDriver c = founder("c", "a", "b").untilPreCandidate();
     Configuration running = running(c.configuration());
@@ -384,7 +401,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a founder that the running cluster does not list gets a warning that says to join")
+  @DisplayName(
+      "A founder that is not listed by the running cluster logs a warning that advises"
+          + " starting it as a joining member")
   void notNamed() {
     MachineDriver d = founder("d", "a", "b").untilPreCandidate();
 
@@ -397,7 +416,9 @@ class FoundersTest {
   // ---- resolving a disagreement
 
   @Test
-  @DisplayName("a disagreement is resolved when the other founder replies with the same list")
+  @DisplayName(
+      "A disagreement about the member list is resolved when the other founder replies with"
+          + " the same list")
   void settledByTheOther() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     answer(a, "b", Verdict.FOUNDERS_DIFFER, OTHERS);
@@ -410,8 +431,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a founder abstains indefinitely for a member with a different list, but not for a"
-          + " non-member")
+      "A founder abstains indefinitely if a member has a different list, but not if a"
+          + " non-member has a different list")
   void silence() {
     MachineDriver a = founder("a", "b", "c");
     preVote(a, "b", OTHERS);
@@ -426,7 +447,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a restarted founder adopts the list that it is now given, and keeps its ballot")
+  @DisplayName(
+      "A founder that restarts during the bootstrap adopts its newly configured member"
+          + " list, and keeps its term and vote")
   void settledByThisOne() {
     VoteRecord.Ballot ballot = new VoteRecord.Ballot(3, Optional.of("d"));
     VoteRecord kept = new VoteRecord(ballot, OTHERS, MachineDriver.PROMISE, 7, 99);
@@ -441,7 +464,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a restarted founder keeps a stored list that was confirmed")
+  @DisplayName(
+      "A restarted founder keeps its stored member list if that list was confirmed, even if"
+          + " another list is now configured")
   void confirmedListStays() {
     Configuration confirmed = OTHERS.withId(MachineDriver.BOOTSTRAPPED);
     VoteRecord kept = new VoteRecord(VoteRecord.Ballot.NONE, confirmed, 0, 7, 99);
@@ -455,7 +480,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a different list no longer deposes the leader once a quorum has confirmed the leader's list")
+      "A peer with a different member list cannot depose the first leader once a quorum has"
+          + " confirmed the leader's list")
   void disturbsNobodyAfterwards() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT).elect("c");
     a.acknowledge("c");
@@ -469,7 +495,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a follower drops its disagreements when it receives a confirmed configuration")
+  @DisplayName(
+      "A founder forgets its disagreements about the member list when it receives a"
+          + " confirmed configuration from a leader")
   void overForAFollower() {
     MachineDriver b = founder("b", "a", "c");
     preVote(b, "c", OTHERS);
@@ -485,7 +513,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a cluster of one writes the second configuration version, although it has no peer to record")
+      "A sole founder writes version 2 of its configuration, although it has no peer whose"
+          + " identity it must record")
   void clusterOfOne() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
 
@@ -508,7 +537,7 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "a founder that starts after all other founders were replaced follows the current leader")
+      "A founder that starts after all other founders were replaced follows the current leader")
   void lateFounder() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -518,7 +547,7 @@ class FoundersTest {
   // ---- the contact wait
 
   @Test
-  @DisplayName("a founder grants no pre-vote during the contact wait while a peer is silent")
+  @DisplayName("A founder grants no pre-vote during the contact wait while a peer is silent")
   void listensFirst() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT - 1);
     assertEquals(Verdict.UNAVAILABLE, preVote(a, "b", a.configuration()));
@@ -544,15 +573,16 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a different list from a peer's earlier incarnation is ignored")
+  @DisplayName(
+      "A founder ignores a different member list that comes from a peer's earlier incarnation")
   void earlierProcess() {
     assertEquals(List.of(), warnings(toldAfterALaterStart(new Sender("b", 4, 1), 0, OTHERS)));
   }
 
   @Test
   @DisplayName(
-      "a different list from a bootstrapped cluster counts, although the"
-          + " sender hides its incarnation")
+      "A founder abstains when a running cluster presents a different member list, even if"
+          + " the sender omits its incarnation")
   void startUntold() {
     Configuration bootstrapped = listOf("b", "d").withId(new ConfigurationId(1, 2));
     MachineDriver a = toldAfterALaterStart(new Sender("b", 0, 0), 1, bootstrapped);
@@ -563,7 +593,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a peer with a different list is not sent the identities of the members")
+  @DisplayName(
+      "A reply to a peer with a different member list does not contain the identities of"
+          + " the members")
   void tellsNoIdentity() {
     Configuration confirmed =
         listOf("a", "b", "c")
@@ -584,7 +616,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a request that carries no list does not count as agreement")
+  @DisplayName(
+      "A founder does not treat a request that carries no member list as agreement with its"
+          + " own list")
   void requestsWithoutAList() {
     MachineDriver a = founder("a", "b", "c");
     PeerRequest beat =

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Founders that were given no list: design, section 5 rule 16. */
-@DisplayName("While founders discover each other,")
+@DisplayName("Founders that discover each other")
 class GatheringTest {
 
   private static final Configuration OURS = listOf("a", "b", "c");
@@ -66,7 +66,7 @@ class GatheringTest {
 
   @Test
   @DisplayName(
-      "a discovered list has a different origin from a configured list of the same members")
+      "A discovered member list has a different origin from a configured list of the same members")
   void anotherOrigin() {
     assertFalse(
         Configurations.bootstrap(MachineDriver.membersOf("a", "b", "c")).origin() == OURS.origin());
@@ -74,7 +74,9 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("a founder may replace its list until a leader has been elected with that list")
+  @DisplayName(
+      "A founder may replace its discovered member list until a leader has been elected"
+          + " with that list")
   void replaced() {
     MachineDriver a = found(found(looking(), "a", "b", "d"), "a", "b", "c");
     assertEquals(OURS, a.configuration());
@@ -86,7 +88,9 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("a member that is not on the discovered list drops its list and becomes an observer")
+  @DisplayName(
+      "A member that is not among the discovered founders drops its member list and becomes"
+          + " an observer")
   void joins() {
     MachineDriver a = found(looking(), "a", "b", "c");
 
@@ -98,7 +102,8 @@ class GatheringTest {
 
   @Test
   @DisplayName(
-      "a founder becomes a candidate only after all listed members have confirmed the list")
+      "A founder with a discovered member list becomes a candidate only after all listed"
+          + " members have confirmed the list")
   void noCandidateBefore() {
     MachineDriver a = found(looking(), "a", "b", "c").untilPreCandidate();
 
@@ -111,8 +116,8 @@ class GatheringTest {
 
   @Test
   @DisplayName(
-      "a member that confirmed the list in one round of pre-votes must confirm it again in the"
-          + " next")
+      "A member that confirmed a discovered list in one round of pre-votes must confirm the"
+          + " list again in the next round")
   void showItAgain() {
     MachineDriver a = found(looking(), "a", "b", "c").untilPreCandidate();
     a.grantPreVote("c");
@@ -127,7 +132,8 @@ class GatheringTest {
 
   @Test
   @DisplayName(
-      "a winner becomes active only when all listed members are bound, however long that takes")
+      "The first leader of a discovered list becomes active only when all listed members"
+          + " are bound to the list, however long that takes")
   void activeWhenAllKeepIt() {
     MachineDriver a = found(looking(), "a", "b", "c").untilPreCandidate();
     a.grantPreVote("b");
@@ -147,7 +153,7 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("a founder keeps voting even if a peer has discovered a different list")
+  @DisplayName("A founder keeps voting even if a peer has discovered a different list")
   void nobodyAside() {
     MachineDriver a = found(looking(), "a", "b", "c").pass(MachineDriver.MIN_ELECTION / 2 + 25);
 
@@ -158,8 +164,8 @@ class GatheringTest {
 
   @Test
   @DisplayName(
-      "an unbound founder adopts the list of an elected leader, and drops its"
-          + " list for good when it meets a running cluster")
+      "An unbound founder adopts the member list of an elected leader, and permanently"
+          + " drops its own list when it meets a running cluster")
   void yields() {
     MachineDriver a = found(looking(), "a", "b", "c");
 
@@ -173,7 +179,9 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("a member does not adopt a list that a peer has merely discovered")
+  @DisplayName(
+      "A member does not adopt a list that a peer has discovered if no leader has been"
+          + " elected with that list")
   void noNews() {
     MachineDriver a = looking();
 
@@ -183,8 +191,8 @@ class GatheringTest {
 
   @Test
   @DisplayName(
-      "a bound founder keeps its list after a restart, even if it discovers"
-          + " or is given another list")
+      "A founder that is bound to a member list keeps that list after a restart, even if it"
+          + " discovers or is given another list")
   void keptForGood() {
     VoteRecord record =
         new VoteRecord(new VoteRecord.Ballot(1, Optional.empty()), begun(OURS, 1), 0, 7, 99);
@@ -200,7 +208,7 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("a founder with a configured list ignores discovered members")
+  @DisplayName("A founder with a configured list ignores discovered members")
   void others() {
     Configuration given = Configurations.bootstrap(MachineDriver.membersOf("a", "b", "d"));
     MachineDriver founder = found(looking(Optional.empty(), given), "a", "b", "c");

@@ -28,8 +28,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design 4: a leader that hands over stops being active before it ends"
-          + " its tasks or asks a successor")
+      "Design, section 4: a leader that hands over stops being active before it ends its"
+          + " tasks or asks a successor")
   void stopsBeingActiveFirst() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -43,7 +43,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Thesis 3.10: a leader publishes its release locally before it sends it to the successor")
+      "Thesis 3.10: a leader that hands over publishes its view locally before it sends the"
+          + " release to the successor")
   void asksTheSuccessor() {
     MachineDriver a = MachineDriver.released("a", "b", "c");
 
@@ -53,7 +54,9 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("The old leader votes for its successor even if a reply overtakes the vote request")
+  @DisplayName(
+      "After a hand-over, the old leader votes for its successor even if a reply with the"
+          + " new term arrives before the vote request")
   void replyOvertakesVoteRequest() {
     MachineDriver a = MachineDriver.released("a", "b");
 
@@ -64,7 +67,8 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 4: a report about the tasks of another term does not affect a hand-over")
+  @DisplayName(
+      "Design, section 4: a report about the tasks of another term does not affect a hand-over")
   void endOfOtherTasks() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -76,7 +80,9 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: the successor has the highest priority, and is no witness or observer")
+  @DisplayName(
+      "Design, section 6: a hand-over chooses the voter with the highest priority as"
+          + " successor, and never a witness or an observer")
   void priorityChoosesTheSuccessor() {
     MachineDriver a = MachineDriver.released("a:1", "b:7", "c:3");
     MachineDriver other = MachineDriver.released("a:1", "b:1", "w:0", "o:observer");
@@ -87,7 +93,8 @@ class HandOverTest {
 
   @ParameterizedTest
   @CsvSource({"b", "c"})
-  @DisplayName("Design 6: at equal priority, the successor is the voter that replied most recently")
+  @DisplayName(
+      "Design, section 6: at equal priority, the successor is the voter that replied most recently")
   void latestContactChoosesTheSuccessor(String latest) {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT);
@@ -102,7 +109,8 @@ class HandOverTest {
   @ParameterizedTest
   @CsvSource({"b, c", "c, b"})
   @DisplayName(
-      "Design 6: among voters that replied to the same round, the fastest is the successor")
+      "Design, section 6: among voters that replied to the same round, the fastest is the"
+          + " successor")
   void roundTripChoosesTheSuccessor(String fast, String slow) {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT);
@@ -119,7 +127,8 @@ class HandOverTest {
   @ParameterizedTest
   @CsvSource({"b, c", "c, b", "c, d"})
   @DisplayName(
-      "Design 6: at equal priority, the successor is the voter that restarted most recently")
+      "Design, section 6: at equal priority, the successor is the voter that restarted most"
+          + " recently")
   void latestRestartChoosesTheSuccessor(String earlier, String latest) {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c", "d");
     beat(a, 4, "b", "c", "d");
@@ -140,7 +149,9 @@ class HandOverTest {
     "b,   2, 1, b", // c may owe a promise from before its restart
     "b,   4, 2, b" // c has missed two heartbeats
   })
-  @DisplayName("Design 6: a restarted member is preferred only if it can take over at once")
+  @DisplayName(
+      "Design, section 6: a hand-over prefers a restarted member as successor only if that"
+          + " member can take over at once")
   void restartedMemberMustBeReady(String b, int answered, int missed, String successor) {
     MachineDriver a = MachineDriver.confirmed("a", b, "c");
     beat(a, 4, "b", "c");
@@ -165,7 +176,8 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: a successor must have replied within the shortest election timeout")
+  @DisplayName(
+      "Design, section 6: a successor must have replied within the shortest election timeout")
   void answeredLately() {
     for (long silentFor : List.of(MachineDriver.MIN_ELECTION - 1, MachineDriver.MIN_ELECTION)) {
       MachineDriver a = MachineDriver.confirmed("a", "b:2", "c", "d");
@@ -213,7 +225,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design 4: a lease that was given up stays exclusive until it expires or is released")
+      "Design, section 4: a lease that was given up stays exclusive until it expires or is"
+          + " released")
   void givenUpAndNotReleased() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     assertFalse(a.view().lease().isGivenUp(a.nowNanos()));
@@ -230,7 +243,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 4: a leader sends no heartbeats after its release")
+  @DisplayName("Design, section 4: a leader sends no heartbeats after it has released its lease")
   void noHeartbeatAfterTheRelease() {
     MachineDriver a = MachineDriver.released("a", "b", "c");
 
@@ -241,7 +254,9 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 4: a leader that was never active steps down without a release")
+  @DisplayName(
+      "Design, section 4: a leader that was never active steps down on resigning, and sends"
+          + " no release to a successor")
   void neverActiveReleasesNothing() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.grantVote("b", 100);
@@ -257,7 +272,9 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 4: a leader whose task does not end in time releases nothing")
+  @DisplayName(
+      "Design, section 4: a leader whose task overruns the grace period steps down without"
+          + " releasing its lease")
   void overrunReleasesNothing() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -271,7 +288,8 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: a leader that has resigned waits longer than usual before it campaigns")
+  @DisplayName(
+      "Design, section 6: a leader that has resigned waits longer than usual before it campaigns")
   void backsOff() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
     a.step(new Input.TasksOverran(1));
@@ -285,7 +303,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design 6: a resigned leader's back-off ends at the first heartbeat of the next leader")
+      "Design, section 6: a resigned leader's back-off ends at the first heartbeat of the"
+          + " next leader")
   void backOffEndsWithTheNextLeader() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
     a.step(new Input.TasksOverran(1));
@@ -297,7 +316,8 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: a leader stays active if the requested successor cannot take over")
+  @DisplayName(
+      "Design, section 6: a leader stays active if the requested successor cannot take over")
   void wantedSuccessorCannot() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
 
@@ -309,7 +329,8 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: a follower that is asked to resign reports that it does not lead")
+  @DisplayName(
+      "Design, section 6: a follower that is asked to resign reports that it does not lead")
   void followersDoNotResign() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
 
@@ -320,7 +341,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 4: a leader that is asked twice to resign hands over once")
+  @DisplayName("Design, section 4: a leader that is asked twice to resign hands over once")
   void askedTwice() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -332,7 +353,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design 4: a leader that is deposed during a hand-over reports that it does not lead")
+      "Design, section 4: a leader that is deposed during a hand-over reports that it does"
+          + " not lead")
   void votedOutHalfWay() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -343,7 +365,9 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: a new leader hands over when its first heartbeats are answered")
+  @DisplayName(
+      "Design, section 6: a newly elected leader that is asked to resign hands over as soon"
+          + " as a voter replies to its first heartbeat")
   void justElected() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 
@@ -360,7 +384,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design 6: a new leader waits for the requested successor, even if another voter is ready")
+      "Design, section 6: a new leader that is asked to hand over waits for the requested"
+          + " successor, even if another voter is ready")
   void justElectedAndWanted() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     a.step(new Input.ResignRequested(Optional.of("b")));
@@ -375,8 +400,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design 6: a resigning new leader steps down without a release if no"
-          + " voter replies within a heartbeat interval")
+      "Design, section 6: a resigning new leader steps down without a release if no voter"
+          + " replies within a heartbeat interval")
   void nobodyCatchesUp() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     a.step(new Input.ResignRequested(Optional.empty()));
@@ -405,7 +430,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: a leader stays active if the requested successor does not reply")
+  @DisplayName("Design, section 6: a leader stays active if the requested successor does not reply")
   void theWantedOneDoesNotCatchUp() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     a.step(new Input.ResignRequested(Optional.of("b")));
@@ -420,7 +445,9 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 8: a leader refuses pre-votes and votes until its tasks have ended")
+  @DisplayName(
+      "Design, section 4 rule 8: a leader that hands over refuses pre-votes and votes until"
+          + " its tasks have ended")
   void staysAliveDuringTheGrace() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 

@@ -38,8 +38,8 @@ class HearsayTest {
 
   @Test
   @DisplayName(
-      "Design 4 rule 11: after a pause, a node does not wait for a leader"
-          + " that it knows only from a hint")
+      "Design, section 4 rule 11: after a pause, a node grants a pre-vote at once if it"
+          + " learned of its leader only from a peer's hint")
   void lateNodeGrants() {
     MachineDriver a = toldOfLeader("a", "b");
     a.standStill(10_000);
@@ -48,7 +48,9 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 4: a refusal omits a leader that the node knows only from a hint")
+  @DisplayName(
+      "Design, section 3 rule 4: a node's refusal of a pre-vote does not mention a leader"
+          + " that the node learned of only from a peer's hint")
   void isNotPassedOn() {
     MachineDriver a = toldOfLeader("a", "b");
 
@@ -61,8 +63,8 @@ class HearsayTest {
   /** In a process with many campaigns, timers are late while pre-votes wait for their turn. */
   @Test
   @DisplayName(
-      "Two nodes whose timers are always late start a new term if they know"
-          + " the leader only from hints")
+      "Two nodes whose timers are always late start a new term if they learned of the"
+          + " leader only from their peers' hints")
   void lateNodesElect() {
     MachineDriver a = toldOfLeader("a", "b");
     MachineDriver b = toldOfLeader("b", "a");
@@ -106,7 +108,9 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName("A member forgets a hinted leader when the same peer replies without the hint")
+  @DisplayName(
+      "A member forgets a leader that it learned of from a peer's hint when the same peer"
+          + " replies without the hint")
   void hintIsWithdrawn() {
     MachineDriver b = MachineDriver.following(3, "b", "a", "c").untilPreCandidate();
     PeerRequest request = b.lastCall("c", PeerRequest.PreVoteRequest.class);

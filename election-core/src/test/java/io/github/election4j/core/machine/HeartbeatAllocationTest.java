@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** An idle cluster only sends heartbeats, so their garbage determines a member's heap growth. */
-@DisplayName("In the steady state, the state machine stays within its allocation limit")
+@DisplayName("The memory that the state machine allocates for heartbeats")
 class HeartbeatAllocationTest {
 
   private static final int BEATS = 40;
@@ -31,7 +31,9 @@ class HeartbeatAllocationTest {
   private static final long HEARTBEAT = 500;
 
   @Test
-  @DisplayName("when a leader sends a round of heartbeats to two peers, and processes each reply")
+  @DisplayName(
+      "A leader stays within its allocation limit when it sends a round of heartbeats to"
+          + " two peers and processes the replies")
   void leader() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     long nowNanos = a.nowNanos();
@@ -74,7 +76,8 @@ class HeartbeatAllocationTest {
   }
 
   @Test
-  @DisplayName("when a follower processes a heartbeat and replies")
+  @DisplayName(
+      "A follower stays within its allocation limit when it processes a heartbeat and replies")
   void follower() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     long nowNanos = a.nowNanos();

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 class HeartbeatTest {
 
   @Test
-  @DisplayName("Raft 5.2: a leader sends periodic heartbeats to all others")
+  @DisplayName("Raft 5.2: a leader sends periodic heartbeats to all other members")
   void periodic() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 
@@ -73,7 +73,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 3: a follower announces its leader once, and the loss of that leader once")
+  @DisplayName(
+      "Design, section 3: a follower announces its leader once, and the loss of that leader once")
   void leaderIsAnnounced() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -89,7 +90,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 5: heartbeats carry a configuration until it is confirmed")
+  @DisplayName("Design, section 5: heartbeats carry a configuration until it is confirmed")
   void carriesConfigurationUntilConfirmed() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     PeerRequest.Heartbeat first = a.lastCall("b", PeerRequest.Heartbeat.class);
@@ -107,7 +108,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 5: a follower writes a configuration before it confirms it in a reply")
+  @DisplayName(
+      "Design, section 5: a follower writes a configuration before it confirms it in a reply")
   void confirmationIsDurable() {
     MachineDriver b = MachineDriver.of("b", "a", "c");
     MachineDriver a = MachineDriver.leading("a", "b", "c");
@@ -128,7 +130,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 10: replays of a dead leader's last heartbeat are refused")
+  @DisplayName("Design, section 3 rule 10: replays of a dead leader's last heartbeat are refused")
   void sentAgainForEver() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     PeerRequest.Heartbeat last = heartbeatOf(a, a.header("b", 1));
@@ -145,7 +147,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 10: a heartbeat that arrives after a newer heartbeat changes nothing")
+  @DisplayName(
+      "Design, section 3 rule 10: a heartbeat that arrives after a newer heartbeat changes nothing")
   void overtaken() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     PeerRequest.Heartbeat earlier = heartbeatOf(a, a.header("b", 1));
@@ -162,7 +165,9 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 10: round numbers start again for each leader and each incarnation")
+  @DisplayName(
+      "Design, section 3 rule 10: a follower accepts heartbeat round numbers that start"
+          + " again with a new leader or a new incarnation")
   void countedFromTheFirst() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("a", "b", "c");
     a.request(heartbeatOf(a, new RequestHeader(a.peer("b"), 1, 900)));
@@ -174,7 +179,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 10: a leader ignores the refusal of a duplicate heartbeat")
+  @DisplayName("Design, section 3 rule 10: a leader ignores the refusal of a duplicate heartbeat")
   void leaderMindsNoRepetition() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     for (int beat = 0; beat < 10; beat++) {
@@ -204,7 +209,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design 4 rule 16: a follower keeps its leader for as long as it confirms repetitions")
+      "Design, section 4 rule 16: a follower keeps its leader for as long as it confirms"
+          + " repeated heartbeats")
   void heardAgain() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
 
@@ -221,7 +227,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: a repeated heartbeat renews the promise by its whole length")
+  @DisplayName(
+      "Design, section 4 rule 16: a repeated heartbeat renews the promise by its whole length")
   void promisesAgain() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     a.heartbeat("b", 5, MachineDriver.MIN_ELECTION + 40);
@@ -235,7 +242,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design 4 rule 16: a repetition that is reported while the node has no leader fails the node")
+      "Design, section 4 rule 16: a node fails if a repeated heartbeat is reported to it"
+          + " while it has no leader")
   void nothingToHearAgain() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     a.askVote("c", 6, Optional.of(new PeerRequest.Release("b", 5)));
@@ -247,7 +255,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design 4 rule 16: a confirmation renews the lease from when the repetition was sent")
+      "Design, section 4 rule 16: a confirmed repeated heartbeat renews the lease from the"
+          + " time at which it was sent")
   void answersAgain() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT - 10);
@@ -269,7 +278,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design 4 rule 16: a leader sends no plain heartbeats while all peers confirm repetitions")
+      "Design, section 4 rule 16: a leader sends no plain heartbeats while all peers"
+          + " confirm repeated heartbeats")
   void nothingToSend() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     int sent = a.effects(Effect.Call.class).size();
@@ -287,7 +297,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: a leader that hands over sends heartbeats until its tasks end")
+  @DisplayName(
+      "Design, section 4 rule 16: a leader that hands over sends heartbeats until its tasks end")
   void handOverEndsRepetition() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(answeredAgain(a, "b", "c"));
@@ -299,7 +310,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: a leader sends plain heartbeats during a change of members")
+  @DisplayName(
+      "Design, section 4 rule 16: a leader sends plain heartbeats during a change of members")
   void changeEndsRepetition() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(answeredAgain(a, "b", "c"));
@@ -315,7 +327,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design 4 rule 16: repetitions postpone a timer only if it serves nothing but heartbeats")
+      "Design, section 4 rule 16: repeated heartbeats postpone a node's timer only if the"
+          + " timer is needed for nothing but heartbeats")
   void timerMoves() {
     MachineDriver changing = MachineDriver.confirmed("a", "b", "c");
     changing.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b", "c", "d")));
@@ -337,7 +350,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design 4 rule 16: a leader resumes plain heartbeats when a peer silently stops confirming")
+      "Design, section 4 rule 16: a leader resumes plain heartbeats when a peer stops"
+          + " confirming repeated heartbeats without notice")
   void stoppedSilently() {
     MachineDriver a = MachineDriver.confirmed("a", "b:observer");
     a.step(answeredAgain(a, "b"));
@@ -348,7 +362,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design 4 rule 16: a leader resumes plain heartbeats after a plain reply or a failed call")
+      "Design, section 4 rule 16: a leader that repeats heartbeats resumes plain heartbeats"
+          + " after a plain reply or a failed call")
   void answersOnce() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     PeerRequest.Heartbeat sent = a.lastCall("b", PeerRequest.Heartbeat.class);
@@ -365,7 +380,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design 4 rule 16: a leader resumes plain heartbeats if a confirmation does not count")
+      "Design, section 4 rule 16: a leader resumes plain heartbeats if a peer confirms a"
+          + " heartbeat whose reply the leader never accepted")
   void answerDoesNotCount() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     Beat counts = answeredAgain(a, "b").beats().get("b");
@@ -379,7 +395,9 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: a leader sends a plain heartbeat soon after a repetition ends")
+  @DisplayName(
+      "Design, section 4 rule 16: a leader sends a plain heartbeat soon after the transport"
+          + " stops repeating heartbeats")
   void heartbeatIsDue() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(answeredAgain(a, "b", "c"));
@@ -398,7 +416,9 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: a confirmation changes nothing on a node that does not lead")
+  @DisplayName(
+      "Design, section 4 rule 16: the confirmation of a repeated heartbeat has no effect on"
+          + " a node that is not the leader")
   void lateAnswer() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     NodeView before = a.view();

@@ -60,7 +60,7 @@ class IllegalEdgesTest {
   }
 
   @Test
-  @DisplayName("The states under test cover every role")
+  @DisplayName("The states in which every input is tried cover every role of the state machine")
   void everyRole() {
     Set<Role> roles = EnumSet.noneOf(Role.class);
     states().values().forEach(state -> roles.add(state.get().role()));
@@ -70,7 +70,8 @@ class IllegalEdgesTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("No input makes a machine throw, or make a transition that is not allowed")
+  @DisplayName(
+      "No input makes the state machine throw an exception or make an illegal role transition")
   void noInputTakesAnIllegalEdge() {
     int tried = 0;
     for (Map.Entry<String, Supplier<MachineDriver>> state : states().entrySet()) {
@@ -122,7 +123,9 @@ class IllegalEdgesTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("A node that has ended answers that it is unavailable, and does nothing else")
+  @DisplayName(
+      "A closed or failed node replies that it is unavailable or not the leader, and does"
+          + " nothing else")
   void endedNodesOnlyAnswer() {
     for (Input end : List.of(new Input.CloseRequested(), new Input.Failed("the disk is full"))) {
       for (Input input : EveryInput.of(ended(end))) {
@@ -185,7 +188,7 @@ class IllegalEdgesTest {
   }
 
   @Test
-  @DisplayName("A transition that is not allowed throws, and the message contains both roles")
+  @DisplayName("An illegal role transition throws an exception whose message contains both roles")
   void illegalEdgesFail() {
     for (Role from : Role.values()) {
       for (Role to : Role.values()) {

@@ -13,7 +13,7 @@ import io.github.election4j.wire.Sender;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The known incarnations")
+@DisplayName("The record of the members' incarnations")
 class IncarnationsTest {
 
   private static Configuration with(long version, long identityOfA, String other) {
@@ -23,7 +23,9 @@ class IncarnationsTest {
   }
 
   @Test
-  @DisplayName("include all current members, and a bounded number of former members")
+  @DisplayName(
+      "After many membership changes, a node remembers the incarnations of only a bounded"
+          + " number of former members")
   void areBounded() {
     Incarnations known = Incarnations.NONE.afterChange(with(2, 7, "m2"), with(3, 8, "m3"));
     for (long version = 3; version < 1_000; version++) {

@@ -59,7 +59,8 @@ class LeaseRenewalTest {
   }
 
   @Test
-  @DisplayName("The lease counts from the latest beat that a quorum has confirmed")
+  @DisplayName(
+      "A renewed lease counts from the latest repeated heartbeat that a quorum has confirmed")
   void countsFromTheQuorum() {
     NodeView view = view(ENDS_SOON, "a", "b", "c", "d", "e");
 
@@ -70,7 +71,9 @@ class LeaseRenewalTest {
   }
 
   @Test
-  @DisplayName("Silent voters, observers and peers outside the view's configuration renew nothing")
+  @DisplayName(
+      "A lease is not renewed by silent voters, by observers, or by peers outside the"
+          + " published configuration")
   void needsVotersOfTheView() {
     NodeView view = view(ENDS_SOON, "a", "b", "c", "observer");
 
@@ -79,7 +82,7 @@ class LeaseRenewalTest {
   }
 
   @Test
-  @DisplayName("A majority below the minimum quorum renews nothing")
+  @DisplayName("A lease is not renewed by a majority that is smaller than the minimum quorum")
   void needsTheMinimumQuorum() {
     NodeView view = view(ENDS_SOON, "a", "b", "c");
 

@@ -30,13 +30,17 @@ class LeaseTest {
       MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1).leaseNanos();
 
   @Test
-  @DisplayName("Design 4: a lease lasts P (1 - d) / (1 + d), which is 0.818 P for a drift of 0.1")
+  @DisplayName(
+      "Design, section 4: a lease lasts P (1 - d) / (1 + d) for a promise P and a clock"
+          + " drift d, which is 0.818 P for a drift of 0.1")
   void lengthOfTheLease() {
     assertEquals(122_727_272, LEASE_NANOS);
   }
 
   @Test
-  @DisplayName("Thesis 6.4.1: a lease counts from when a round was sent, not answered")
+  @DisplayName(
+      "Thesis 6.4.1: a lease counts from the time at which the heartbeats were sent, not"
+          + " from the time of the replies")
   void countsFromSending() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT);
@@ -50,7 +54,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design 4: a lease counts from the newest round that a quorum of the voters has answered")
+      "Design, section 4: a lease counts from the newest round that a quorum of the voters"
+          + " has answered")
   void quorumOfFive() {
     MachineDriver a = MachineDriver.leading("a", "b", "c", "d", "e");
     long elected = a.view().lease().untilNanos();
@@ -68,7 +73,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design 4: if a quorum has answered different rounds, the lease counts from the older round")
+      "Design, section 4: if a quorum has answered different rounds, the lease counts from"
+          + " the older round")
   void mixedRounds() {
     MachineDriver a = MachineDriver.leading("a", "b", "c", "d", "e");
     a.pass(MachineDriver.HEARTBEAT);
@@ -83,7 +89,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: replies from observers do not renew a lease")
+  @DisplayName("Design, section 4: replies from observers do not renew a lease")
   void observersNeverCount() {
     MachineDriver a = MachineDriver.leading("a", "b", "c", "o:observer", "p:observer");
     long before = a.view().lease().untilNanos();
@@ -97,7 +103,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design 3 rule 6: a late reply to an older round neither renews nor shortens the lease")
+      "Design, section 3 rule 6: a late reply to an older round neither renews nor shortens"
+          + " the lease")
   void lateAnswer() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     PeerRequest.Heartbeat old = a.lastCall("b", PeerRequest.Heartbeat.class);
@@ -112,7 +119,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a heartbeat that was refused gives no lease")
+  @DisplayName("Design, section 4: a refused heartbeat does not renew the lease")
   void refusalGivesNoLease() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     long before = a.view().lease().untilNanos();
@@ -126,7 +133,9 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a lease is compared with the clock at the moment of acting")
+  @DisplayName(
+      "Design, section 4: the validity of a lease is checked against the clock each time"
+          + " the lease is read")
   void readAgainstTheClock() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     NodeView view = a.view();
@@ -138,7 +147,8 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: the first lease counts from the first vote request, not from a retry")
+  @DisplayName(
+      "Design, section 4: the first lease counts from the first vote request, not from a retry")
   void askingAgainDoesNotMoveTheLease() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     long asked = a.nowNanos();
@@ -151,7 +161,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design 4: votes that take longer than a lease elect the candidate, but give it no lease")
+      "Design, section 4: votes that take longer than a lease elect the candidate, but give"
+          + " it no lease")
   void lateVotes() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(LEASE_NANOS / MachineDriver.MILLISECOND + 10);
@@ -166,7 +177,9 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: votes give no lease if less of the lease remains than the votes took")
+  @DisplayName(
+      "Design, section 4: a winner is not active until a heartbeat is answered if its votes"
+          + " took longer than the rest of the lease")
   void votesThatTookLongerThanWhatIsLeft() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(70);
@@ -180,7 +193,8 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a winner waits for the longest remaining promise that its voters report")
+  @DisplayName(
+      "Design, section 4: a winner waits for the longest remaining promise that its voters report")
   void waitsForTheLargestPromise() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c", "d", "e");
 
@@ -202,7 +216,8 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a winner counts a remaining promise from the receipt of the reply")
+  @DisplayName(
+      "Design, section 4: a winner counts a remaining promise from the receipt of the reply")
   void countedFromReceipt() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(20);
@@ -214,7 +229,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: with the activation WHEN_ELECTED, a winner waits for no promise")
+  @DisplayName("Design, section 4: with the activation WHEN_ELECTED, a winner waits for no promise")
   void activeWhenElected() {
     List<Member> members = MachineDriver.membersOf("a", "b", "c");
     MachineDriver a =
@@ -228,7 +243,9 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: an expiry that a reader has seen ends the leadership of that term only")
+  @DisplayName(
+      "Design, section 4: a leader steps down when a reader has seen its lease expire, but"
+          + " ignores an expiry from an earlier term")
   void expirySeenByReader() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(new Input.LeaseExpired(a.term() - 1));
@@ -241,7 +258,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a sole voter's lease has no end, however late its timer is")
+  @DisplayName("Design, section 4: a sole voter's lease has no end, however late its timer is")
   void soleVoter() {
     MachineDriver a = MachineDriver.leading("a");
     assertTrue(a.isActive());
@@ -256,7 +273,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a sole voter's lease can expire once a second voter has joined")
+  @DisplayName("Design, section 4: a sole voter's lease can expire once a second voter has joined")
   void soleVoterNoMore() {
     MachineDriver a = MachineDriver.leading("a");
     a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "d")));
@@ -271,7 +288,8 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: stepping down ends the lease before any reply of that step")
+  @DisplayName(
+      "Design, section 4: a leader that steps down ends its lease before it sends any reply")
   void stepDownEndsTheLeaseFirst() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 
@@ -284,7 +302,8 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a jump of the wall clock relative to the monotonic clock ends the lease")
+  @DisplayName(
+      "Design, section 4: a jump of the wall clock relative to the monotonic clock ends the lease")
   void clockJumpEndsTheLease() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 
@@ -296,7 +315,9 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: votes that were asked for before a jump of the clock give no lease")
+  @DisplayName(
+      "Design, section 4: votes that were requested before a clock jump do not make the"
+          + " candidate an active leader")
   void clockJumpOfACandidate() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
 
@@ -310,7 +331,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design 5 rule 13: a reply from a voter with a wiped disk does not end the current lease")
+      "Design, section 5 rule 13: a reply from a voter with a wiped disk does not end the"
+          + " current lease")
   void wipedDiskEndsNoLease() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.MIN_ELECTION - MachineDriver.HEARTBEAT);

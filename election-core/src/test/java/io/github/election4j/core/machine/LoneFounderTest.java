@@ -30,12 +30,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The first election of a cluster: design, section 5 rule 12. */
-@DisplayName("A founder that is alone on its list")
+@DisplayName("A sole founder")
 class LoneFounderTest {
 
   @Test
   @DisplayName(
-      "and has lost its disk follows the existing leader if a heartbeat arrives during the wait")
+      "A sole founder that has lost its disk follows the existing leader if a heartbeat"
+          + " arrives during the contact wait")
   void loneFounderListens() {
     MachineDriver a = founder("a").pass(WAIT - 1);
 
@@ -48,7 +49,8 @@ class LoneFounderTest {
   }
 
   @Test
-  @DisplayName("and already leads steps down when any member presents a newer configuration")
+  @DisplayName(
+      "A sole founder that already leads steps down when any member presents a newer configuration")
   void loneFounderStandsDown() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     assertTrue(a.isActive());
@@ -67,7 +69,9 @@ class LoneFounderTest {
   }
 
   @Test
-  @DisplayName("and already leads steps down for a cluster that was recovered into a later era")
+  @DisplayName(
+      "A sole founder that already leads steps down when it is contacted by its cluster,"
+          + " which was recovered into a later era")
   void loneFounderOfRecoveredCluster() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     long term = (1L << 40) + 6;
@@ -83,7 +87,8 @@ class LoneFounderTest {
 
   @Test
   @DisplayName(
-      "and already leads steps down even if its own term is higher than that of its cluster")
+      "A sole founder that already leads steps down for its existing cluster, even if the"
+          + " founder's term is higher than the cluster's")
   void loneFounderOfOvertakenCluster() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     for (int starts = 0; starts < 9; starts++) {
@@ -103,7 +108,8 @@ class LoneFounderTest {
 
   @Test
   @DisplayName(
-      "because it has removed the other members keeps leading if they send an older configuration")
+      "A leader that has removed all other members keeps leading if a removed member sends"
+          + " an older configuration")
   void soleSurvivor() {
     MachineDriver a = MachineDriver.confirmed("a", "b");
     Configuration former = a.changed(a.term() - 1, 40, "a", "b");
@@ -118,7 +124,8 @@ class LoneFounderTest {
 
   @Test
   @DisplayName(
-      "starts its wait only when its first record is durable, because it cannot reply before then")
+      "A sole founder starts its contact wait only when its first vote record is durable,"
+          + " because it cannot reply before then")
   void loneFounderWithSlowDisk() {
     List<Member> alone = MachineDriver.membersOf("a");
     ElectionMachine a =

@@ -20,7 +20,9 @@ class MachineSettingsTest {
       MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1).stretchingUpTo(2_000 * MILLISECOND);
 
   @Test
-  @DisplayName("A peer is distant if three round trips exceed the lease less a heartbeat interval")
+  @DisplayName(
+      "A peer counts as distant if three round trips take longer than the lease minus one"
+          + " heartbeat interval")
   void distance() {
     long tolerated = settings.leastToleratedNanos();
     assertEquals(MachineDriver.LEASE - MachineDriver.HEARTBEAT, tolerated / MILLISECOND);
@@ -29,7 +31,9 @@ class MachineSettingsTest {
   }
 
   @Test
-  @DisplayName("A leader of preview 3 or 4 may send only five heartbeats during a long promise")
+  @DisplayName(
+      "The settings allow for a leader running preview 3 or 4, which may send only five"
+          + " heartbeats during a long promise")
   void earlierVersion() {
     assertEquals(50 * MILLISECOND, settings.longestHeartbeatNanosFor(600 * MILLISECOND));
     assertEquals(130 * MILLISECOND, settings.longestHeartbeatNanosFor(650 * MILLISECOND));

@@ -45,7 +45,8 @@ class MembershipTest {
 
   @Test
   @DisplayName(
-      "Section 5: a new member joins without a vote, and becomes a voter once it has replied")
+      "Design, section 5: a new member joins without a vote, and becomes a voter once it"
+          + " has replied")
   void newcomerListensFirst() {
     MachineDriver a = activeLeader();
     propose(a, "a", "b", "c", "d");
@@ -58,7 +59,8 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("Each configuration of a change is announced as confirmed exactly once")
+  @DisplayName(
+      "Each configuration that a membership change writes is announced as confirmed exactly once")
   void confirmedOnceEach() {
     MachineDriver a = activeLeader();
     int writtenBefore = a.events(ElectionEvent.MembersChanged.class).size();
@@ -105,7 +107,9 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("A requested priority is kept even if the founder confirms its identity only later")
+  @DisplayName(
+      "A priority that was set for a silent founder is kept when that founder later"
+          + " confirms its identity")
   void priorityOfASilentFounder() {
     MachineDriver a = MachineDriver.of("a", "b", "c").elect("b");
     a.acknowledge("b");
@@ -118,7 +122,9 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("Section 5: a leader removes itself last, by handing over first")
+  @DisplayName(
+      "Design, section 5: a leader that is removed from the members hands over first, and"
+          + " leaves its own removal to the successor")
   void leaderLeavesLast() {
     MachineDriver a = activeLeader();
     propose(a, "b", "c");
@@ -140,7 +146,9 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("A leader that is handing over refuses a change of members, and says to retry")
+  @DisplayName(
+      "A leader that is handing over refuses a membership change, and advises retrying with"
+          + " the next leader")
   void askedWhileHandingOver() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -200,7 +208,8 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("The leader's own priority is changed last, in a step of its own")
+  @DisplayName(
+      "In a membership change, the leader's own priority is changed last, in a separate step")
   void ownPriority() {
     MachineDriver a = activeLeader();
     settle(a, 2, "b", "c");
@@ -231,7 +240,8 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("Section 5: a leader sends the configuration again to a member whose disk was wiped")
+  @DisplayName(
+      "Design, section 5: a leader sends the configuration again to a member whose disk was wiped")
   void wipedMemberIsTold() {
     MachineDriver a = activeLeader();
     settle(a, 2, "b", "c");
@@ -253,7 +263,8 @@ class MembershipTest {
 
   @Test
   @DisplayName(
-      "Section 5: a late reply from a member's former identity does not undo its newer replies")
+      "Design, section 5: a late reply from a member's former identity does not undo its"
+          + " newer replies")
   void earlierDiskSpeaksLate() {
     // A leader that discarded the voter's newer replies could lose its lease.
     MachineDriver a = activeLeader();
@@ -282,7 +293,8 @@ class MembershipTest {
 
   @Test
   @DisplayName(
-      "Section 5: a member whose disk was wiped does not vote, and its warning says what to do")
+      "Design, section 5: a member whose disk was wiped does not vote, and logs a warning"
+          + " with instructions for the operator")
   void wipedMemberWarns() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.request(

@@ -123,7 +123,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A founder among several keeps its era when a configuration makes it the sole voter")
+  @DisplayName(
+      "One of several founders refuses a term from another era, even if its stored"
+          + " configuration makes it the sole voter")
   void soleVoterWithCofounders() {
     List<Member> founders = MachineDriver.membersOf("a", "b", "c");
     List<Member> forged = List.of(founders.getFirst(), founders.get(1).asObserver());

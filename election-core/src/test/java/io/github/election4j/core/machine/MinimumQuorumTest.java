@@ -25,7 +25,9 @@ class MinimumQuorumTest {
   }
 
   @Test
-  @DisplayName("Design 5: no election starts with fewer voters than the minimum quorum")
+  @DisplayName(
+      "Design, section 5: no election starts if the cluster has fewer voters than the"
+          + " minimum quorum")
   void tooFewVoters() {
     MachineDriver a = withMinimum(3, "a", "b", "o:observer");
 
@@ -36,7 +38,7 @@ class MinimumQuorumTest {
   }
 
   @Test
-  @DisplayName("Design 5: a sole voter does not lead if the minimum quorum is two")
+  @DisplayName("Design, section 5: a sole voter does not lead if the minimum quorum is two")
   void notAlone() {
     MachineDriver a = withMinimum(2, "a");
 
@@ -48,7 +50,8 @@ class MinimumQuorumTest {
 
   @Test
   @DisplayName(
-      "Design 5: pre-votes and votes must reach a minimum quorum that exceeds the majority")
+      "Design, section 5: if the minimum quorum exceeds the majority, a candidate needs"
+          + " that many pre-votes and votes")
   void votesNeeded() {
     MachineDriver a = withMinimum(4, "a", "b", "c", "d", "e").untilPreCandidate();
 
@@ -66,7 +69,8 @@ class MinimumQuorumTest {
 
   @Test
   @DisplayName(
-      "Design 5: replies that renew a lease must reach a minimum quorum that exceeds the majority")
+      "Design, section 5: if the minimum quorum exceeds the majority, a leader needs"
+          + " replies from that many voters to renew its lease")
   void answersNeeded() {
     MachineDriver a = withMinimum(3, "a", "b", "c").elect("b", "c");
     a.grantVote("c", 0);

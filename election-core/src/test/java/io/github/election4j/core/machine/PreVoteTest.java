@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 class PreVoteTest {
 
   @Test
-  @DisplayName("Thesis 9.6: a term begins only when a majority would vote for the candidate")
+  @DisplayName(
+      "Thesis 9.6: a pre-candidate begins a new term only when a majority has granted its pre-vote")
   void termNeedsAMajority() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d", "e").untilPreCandidate();
 
@@ -38,7 +39,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Thesis 9.6: a server that was partitioned returns in the same term")
+  @DisplayName("Thesis 9.6: a server that was partitioned rejoins without having raised its term")
   void returnsInTheSameTerm() {
     MachineDriver a = MachineDriver.following(3, "a", "b", "c");
     a.pass(60_000);
@@ -62,7 +63,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 4: a leader with a valid lease refuses a pre-vote")
+  @DisplayName("Design, section 3 rule 4: a leader with a valid lease refuses a pre-vote")
   void leaderRefuses() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 
@@ -75,7 +76,8 @@ class PreVoteTest {
 
   @Test
   @DisplayName(
-      "Design 3 rules 4 and 7: a leader whose lease has expired steps down and grants a pre-vote")
+      "Design, section 3 rules 4 and 7: a leader whose lease has expired steps down and"
+          + " grants a pre-vote")
   void leaderWithoutLeaseGrants() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     a.standStill(MachineDriver.LEASE + 10);
@@ -85,7 +87,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 4: a voter with a newer term refuses a pre-vote")
+  @DisplayName("Design, section 3 rule 4: a voter with a newer term refuses a pre-vote")
   void newerTermRefuses() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 5);
@@ -97,7 +99,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 4: a voter with a newer configuration refuses a pre-vote")
+  @DisplayName("Design, section 3 rule 4: a voter with a newer configuration refuses a pre-vote")
   void newerMembershipRefuses() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     MachineDriver c = MachineDriver.of("c", "a", "b");
@@ -121,7 +123,9 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 4: a node that gets no heartbeats learns the leader from a refusal")
+  @DisplayName(
+      "Design, section 3 rule 4: a node that gets no heartbeats learns who the leader is"
+          + " from the refusal of its pre-vote")
   void refusalTellsTheLeader() {
     MachineDriver c = MachineDriver.following(3, "c", "a", "b");
     MachineDriver b = MachineDriver.following(3, "b", "a", "c");
@@ -136,7 +140,8 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 6: a pre-vote that was granted in an earlier round does not count")
+  @DisplayName(
+      "Design, section 3 rule 6: a pre-vote that was granted in an earlier round does not count")
   void earlierRoundDoesNotCount() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     PeerRequest.PreVoteRequest old = a.lastCall("b", PeerRequest.PreVoteRequest.class);
@@ -150,7 +155,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 6: a sole voter skips the pre-vote")
+  @DisplayName("Design, section 6: a sole voter skips the pre-vote")
   void skippedAlone() {
     MachineDriver a = MachineDriver.leading("a", "o:observer", "p:observer");
 
@@ -161,7 +166,9 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 5: a pre-candidate grants the pre-vote of a higher rank, and defers")
+  @DisplayName(
+      "Design, section 3 rule 5: a pre-candidate grants the pre-vote of a higher-ranked"
+          + " rival, and defers its own campaign")
   void holdsBackForAHigherRank() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
 
@@ -174,7 +181,8 @@ class PreVoteTest {
 
   @Test
   @DisplayName(
-      "Design 3 rule 5: a pre-candidate grants the pre-vote of a lower rank, but does not defer")
+      "Design, section 3 rule 5: a pre-candidate grants the pre-vote of a lower-ranked"
+          + " rival, but continues its own campaign")
   void goesOnBeforeALowerRank() {
     MachineDriver c = MachineDriver.of("c", "a", "b").untilPreCandidate();
 
@@ -185,7 +193,9 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 5: priority decides the rank before the id does")
+  @DisplayName(
+      "Design, section 3 rule 5: two pre-candidates are ranked by priority before they are"
+          + " ranked by id")
   void priorityBeforeId() {
     MachineDriver low = MachineDriver.of("c:1", "a:5", "b:3").untilPreCandidate();
     MachineDriver high = MachineDriver.of("a:5", "b:3", "c:1").untilPreCandidate();
@@ -201,7 +211,8 @@ class PreVoteTest {
 
   @Test
   @DisplayName(
-      "Design 3 rule 5: a pre-candidate that has deferred campaigns if no leader appears in time")
+      "Design, section 3 rule 5: a pre-candidate that has deferred to a rival resumes its"
+          + " campaign if no leader appears in time")
   void runsWhenTheHoldEnds() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     a.askPreVote("b", 1);
@@ -213,7 +224,9 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 5: a pre-candidate defers only once, and for a bounded time")
+  @DisplayName(
+      "Design, section 3 rule 5: a pre-candidate defers to a rival only once, and for a"
+          + " bounded time")
   void holdsBackOnce() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     a.askPreVote("b", 1);
@@ -226,7 +239,8 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("A pre-candidate defers once if a voter has already reached the proposed term")
+  @DisplayName(
+      "A pre-candidate defers its campaign once if a voter has already reached the proposed term")
   void defersToATermThatHasBegun() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     a.refuse("b", a.lastCall("b", PeerRequest.PreVoteRequest.class), Verdict.TERM_NOT_NEWER, 1);
@@ -240,8 +254,8 @@ class PreVoteTest {
 
   @Test
   @DisplayName(
-      "Design 5 rule 4: a voter installs the newer configuration from a"
-          + " witness's poll that it refuses")
+      "Design, section 5 rule 4: a voter installs the newer configuration in a witness's"
+          + " pre-vote request, although it refuses the request")
   void refusedPollBringsConfiguration() {
     MachineDriver b = MachineDriver.of("b", "a", "c");
     Configuration newer = b.changed(1, 6, "a", "b", "d:0");

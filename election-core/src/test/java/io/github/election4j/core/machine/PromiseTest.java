@@ -36,7 +36,9 @@ class PromiseTest {
     "the longer one: it only grows in a term,    600,   0,   1, 200, c, 400",
     "the later one: each heartbeat moves it,     600, 100, 600, 200, c, 400"
   })
-  @DisplayName("Design 4: a vote reports how much of the promises to other members remains:")
+  @DisplayName(
+      "Design, section 4: a vote reports the remaining time of the voter's promises to"
+          + " other members")
   void votesSayWhatRemains(
       String what, long first, long between, long second, long later, String asking, long left) {
     MachineDriver a = MachineDriver.of("a", "b", "c");
@@ -50,7 +52,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a voter promises the requested length, regardless of its own setting")
+  @DisplayName(
+      "Design, section 4: a voter's promise has the length that the leader requested,"
+          + " regardless of the voter's own setting")
   void exactlyWhatIsAsked() {
     MachineDriver shorter = MachineDriver.of("a", "b", "c");
     MachineDriver longer = MachineDriver.of("a", "b", "c");
@@ -65,7 +69,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a granted vote is also a promise")
+  @DisplayName(
+      "Design, section 4: granting a vote also makes a promise, whose remaining time the"
+          + " voter reports to the next candidate")
   void votesPromise() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 1);
@@ -79,7 +85,8 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: promises for several terms coexist, and a vote reports the longest")
+  @DisplayName(
+      "Design, section 4: promises for several terms coexist, and a vote reports the longest")
   void severalTerms() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d", "e");
     a.heartbeat("b", 1, LONG);
@@ -95,7 +102,8 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a refused vote promises nothing")
+  @DisplayName(
+      "Design, section 4: a voter makes no promise to a candidate whose vote request it refuses")
   void refusalPromisesNothing() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 1);
@@ -106,7 +114,8 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 5: an observer's promise still holds after the observer has become a voter")
+  @DisplayName(
+      "Design, section 5: an observer's promise still holds after the observer has become a voter")
   void observersPromise() {
     MachineDriver o = MachineDriver.of("o:observer", "a", "b");
     o.heartbeat("a", 1, LONG);
@@ -123,7 +132,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a voter writes its longest promise before it answers")
+  @DisplayName(
+      "Design, section 4: a voter writes the length of its longest promise to disk before"
+          + " it replies")
   void longestIsDurable() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.heartbeat("b", 1, 100);
@@ -136,7 +147,8 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: the stored longest promise is lowered after that promise has expired")
+  @DisplayName(
+      "Design, section 4: the stored longest promise is lowered after that promise has expired")
   void longestIsForgotten() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.heartbeat("b", 1, LONG);
@@ -154,7 +166,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design 4: a restarted voter reports its stored promise to every candidate until it expires")
+      "Design, section 4: a restarted voter reports its stored promise to every candidate"
+          + " until it expires")
   void forgottenPromiseIsToEverybody() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.of("b")), LONG, "a", "b", "c");
 
@@ -166,8 +179,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design 4: a restarted candidate waits for the promise that it may have"
-          + " made before the restart")
+      "Design, section 4: a restarted candidate waits for the promise that it may have made"
+          + " before the restart")
   void restartedCandidateWaits() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.empty()), LONG, "a", "b", "c");
     long until = a.nowNanos() + LONG * MachineDriver.MILLISECOND;
@@ -178,7 +191,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a release voids the promises that were made to that leader in that term")
+  @DisplayName(
+      "Design, section 4: a leader's release voids the promises that were made to that"
+          + " leader in that term")
   void releaseVoidsThatTerm() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.heartbeat("b", 1, LONG);
@@ -190,7 +205,8 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a release voids no promise of another term")
+  @DisplayName(
+      "Design, section 4: a leader's release does not void a promise that was made in another term")
   void releaseVoidsNothingElse() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d", "e");
     a.heartbeat("d", 1, LONG);
@@ -206,7 +222,8 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a release does not void the promise that a voter assumes after a restart")
+  @DisplayName(
+      "Design, section 4: a release does not void the promise that a voter assumes after a restart")
   void releaseVoidsNothingForgotten() {
     MachineDriver a = MachineDriver.restarted(new Ballot(1, Optional.of("b")), LONG, "a", "b", "c");
     a.heartbeat("b", 1, 10);
@@ -218,7 +235,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design 4: a shorter promise just after a restart does not lower the stored longest promise")
+      "Design, section 4: a shorter promise just after a restart does not lower the stored"
+          + " longest promise")
   void longestIsKept() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.empty()), LONG, "a", "b", "c");
 
@@ -230,7 +248,8 @@ class PromiseTest {
   /** Granting the repeated vote would transfer to c the promise that b's lease depends on. */
   @Test
   @DisplayName(
-      "Design 4: the loser's repeated vote request does not take over the promise to the winner")
+      "Design, section 4: a losing candidate's repeated vote request is refused, and does"
+          + " not replace the voter's promise to the winner")
   void repeatedVoteAfterTheWinner() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d", "e");
     Configuration ofLoser = a.configuration();

@@ -24,7 +24,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design 6: with proof of the leader's death, the highest-ranked voter skips the pre-vote")
+      "Design, section 6: with proof of the leader's death, the highest-ranked voter skips"
+          + " the pre-vote")
   void skipsThePreVote() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -38,7 +39,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design 6: a voter of lower rank waits for its turn, and then begins with a pre-vote")
+      "Design, section 6: with proof of the leader's death, a voter of lower rank waits for"
+          + " its turn, and then begins with a pre-vote")
   void lowerRankAsksFirst() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -50,7 +52,8 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: proof of death voids the voter's promise to that leader in that term")
+  @DisplayName(
+      "Design, section 6: proof of death voids the voter's promise to that leader in that term")
   void voidsThePromise() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.step(A_IS_DEAD);
@@ -62,7 +65,8 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: a winner is active at once if proof of death has voided the promises")
+  @DisplayName(
+      "Design, section 6: a winner is active at once if proof of death has voided the promises")
   void activeAtOnce() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
     c.step(A_IS_DEAD);
@@ -75,7 +79,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design 6: a candidate asks again after a few round trips, as voters may lack the proof")
+      "Design, section 6: a candidate with proof of the leader's death soon repeats its"
+          + " vote requests, because the voters may lack the proof")
   void asksAgainSoon() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
     c.step(A_IS_DEAD);
@@ -87,7 +92,8 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: proof of death does not void a promise to another member")
+  @DisplayName(
+      "Design, section 6: proof of one member's death does not void a promise to another member")
   void otherPromisesStay() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.heartbeat("c", 2);
@@ -102,7 +108,8 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: proof of the death of another incarnation of the leader is ignored")
+  @DisplayName(
+      "Design, section 6: proof of the death of another incarnation of the leader is ignored")
   void otherStart() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -114,7 +121,8 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: a witness with proof of death voids its promise, but does not campaign")
+  @DisplayName(
+      "Design, section 6: a witness with proof of death voids its promise, but does not campaign")
   void witness() {
     MachineDriver w = MachineDriver.following(1, "w:0", "a", "b");
 
@@ -126,7 +134,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design 6: proof of death during a pre-vote makes the pre-candidate a candidate at once")
+      "Design, section 6: proof of death during a pre-vote makes the pre-candidate a"
+          + " candidate at once")
   void duringPreVote() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
     c.step(new Input.PeerSuspected("a"));
@@ -139,7 +148,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design 6: a member that has just restarted does not campaign at once on proof of death")
+      "Design, section 6: a member that has just restarted does not campaign at once on"
+          + " proof of death")
   void soonAfterItsStart() {
     MachineDriver c = MachineDriver.restarted(1, Optional.empty(), "c", "a", "b");
     c.heartbeat("a", 1);

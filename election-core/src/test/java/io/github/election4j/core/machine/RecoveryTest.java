@@ -45,7 +45,8 @@ class RecoveryTest {
   @ParameterizedTest(name = "from {0} to {1} eras")
   @CsvSource({"0, 1", "1, 2", "2, 3"})
   @DisplayName(
-      "The recovered term is the first of the next era, above all terms of the lost members")
+      "After a recovery, the term is the first of the next era, and so higher than all"
+          + " terms of the lost members")
   void nextEra(long before, long after) {
     assertEquals(after * ERA, recovered(before * ERA, 0).ballot().term());
     assertEquals(after * ERA, recovered(before * ERA + ERA - 1, 0).ballot().term());
@@ -89,7 +90,8 @@ class RecoveryTest {
   }
 
   @Test
-  @DisplayName("A configuration that belongs to no cluster gets the origin of its new members")
+  @DisplayName(
+      "Recovery gives a configuration that belongs to no cluster the origin of the new member list")
   void unknownOrigin() {
     VoteRecord held =
         new VoteRecord(
@@ -126,7 +128,7 @@ class RecoveryTest {
   }
 
   @Test
-  @DisplayName("The survivor keeps its identity and its incarnation")
+  @DisplayName("The surviving member keeps its identity and its incarnation through a recovery")
   void identity() {
     VoteRecord after = recovered(5, 0);
     assertEquals(7, after.incarnation());

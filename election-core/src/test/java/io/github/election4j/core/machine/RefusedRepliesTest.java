@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A node reports a reply as refused")
+@DisplayName("Replies that a node refuses")
 class RefusedRepliesTest {
 
   private final MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
@@ -56,7 +56,8 @@ class RefusedRepliesTest {
 
   @Test
   @DisplayName(
-      "if it has another member's id or another identity, but not if it omits the identity")
+      "A node refuses a reply that has another member's id or a wrong identity, but accepts"
+          + " a reply that omits the identity")
   void others() {
     assertTaken(b);
     assertRefused(Refusal.OTHER_SPEAKER, new Sender("c", 5, b.identity()));
@@ -66,7 +67,8 @@ class RefusedRepliesTest {
 
   @Test
   @DisplayName(
-      "for its identity only if the newer configuration in the reply does not record that identity")
+      "A node accepts a reply with an unexpected identity if the reply carries a newer"
+          + " configuration that records that identity")
   void newerConfiguration() {
     Configuration newer =
         a.configuration()
@@ -76,7 +78,9 @@ class RefusedRepliesTest {
   }
 
   @Test
-  @DisplayName("if it comes from an earlier incarnation than the node has already seen")
+  @DisplayName(
+      "A node refuses a reply that comes from an earlier incarnation than the node has"
+          + " already seen")
   void earlierStart() {
     assertTaken(b);
     assertRefused(Refusal.EARLIER_START, new Sender("b", 4, b.identity()));
@@ -84,8 +88,8 @@ class RefusedRepliesTest {
 
   @Test
   @DisplayName(
-      "if it carries a different list of founders, unless the node is still"
-          + " discovering its own list")
+      "A node refuses a reply that carries a different list of founders, unless the node is"
+          + " still discovering its own list")
   void otherFounders() {
     Hints others = showing(Configurations.bootstrap(MachineDriver.membersOf("b")));
     assertRefused(List.of(Refusal.OTHER_FOUNDERS), a, b, 0, others);
@@ -100,7 +104,7 @@ class RefusedRepliesTest {
   }
 
   @Test
-  @DisplayName("if its term is implausibly high")
+  @DisplayName("A node refuses a reply whose term is implausibly high")
   void jump() {
     assertRefused(List.of(), a, b, 1_000, Hints.NONE);
     assertRefused(List.of(Refusal.IMPLAUSIBLE), a, b, WireLimits.MAX_TERM, Hints.NONE);

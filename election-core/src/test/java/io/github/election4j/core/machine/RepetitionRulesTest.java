@@ -22,7 +22,9 @@ class RepetitionRulesTest {
   private final RepetitionRules rules = follower.machine().repetition();
 
   @Test
-  @DisplayName("Confirmations count only after the leader has accepted the reply")
+  @DisplayName(
+      "A leader counts confirmations of a repeated heartbeat only after it has accepted the"
+          + " reply to the original heartbeat")
   void confirmations() {
     MachineDriver leader = MachineDriver.confirmed("a", "b", "c").pass(MachineDriver.HEARTBEAT);
     Heartbeat heartbeat = leader.lastCall("b", Heartbeat.class);
@@ -49,7 +51,9 @@ class RepetitionRulesTest {
   }
 
   @Test
-  @DisplayName("A repeated reply survives only PromiseWanted and another follower's pre-vote")
+  @DisplayName(
+      "Inputs end the repetition of a follower's heartbeat reply, except for PromiseWanted"
+          + " and another follower's pre-vote")
   void endOfRepeatedReply() {
     assertFalse(rules.endsRepeatedReply(new Input.PromiseWanted(300 * MILLISECOND)));
     assertFalse(rules.endsRepeatedReply(preVote("c")));

@@ -72,7 +72,7 @@ class ReplicaRulesTest {
   // ---- proposals
 
   @Test
-  @DisplayName("A replica without a proposal sends no request, and never campaigns")
+  @DisplayName("A replica without a bootstrap proposal sends no request, and never campaigns")
   void waitsForAProposal() {
     MachineDriver a = replica("a", "b").pass(10 * MAX_ELECTION);
     assertEquals(Role.OBSERVER, a.role());
@@ -81,7 +81,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("The proposer sends its list to all founders at once, and has no cluster yet")
+  @DisplayName(
+      "A replica that proposes a bootstrap sends its member list to all founders at once,"
+          + " and has no cluster yet")
   void spreadsItsProposal() {
     MachineDriver a = replica("a", "b", "c", "d:observer").propose();
     assertEquals(List.of("b", "c", "d"), a.asked(PreVoteRequest.class));
@@ -95,8 +97,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A founder other than the proposer polls only the voters, and asks the"
-          + " observers too when it campaigns")
+      "A founding replica that did not propose the bootstrap polls only the voters, and"
+          + " also asks the observers when it campaigns")
   void othersSpareTheObservers() {
     MachineDriver b = replica("b", "a", "c", "d:observer");
     b.step(new Input.EligibilityChanged(false));
@@ -111,7 +113,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("The proposer may replace its list, and drop it even as a candidate")
+  @DisplayName(
+      "A replica that proposes a bootstrap may replace its member list, and may drop the"
+          + " list even as a candidate")
   void replacesAndDropsItsProposal() {
     MachineDriver a = replica("a", "b", "c").propose();
     a.step(new Input.FoundersChosen(a.withIdentities("a", "b")));
@@ -127,7 +131,8 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A replica accepts a proposal only from the first member on the list")
+  @DisplayName(
+      "A replica accepts a bootstrap proposal only from the first member on the proposed list")
   void takesAProposalFromTheProposer() {
     MachineDriver c = replica("c", "a", "b");
     Configuration list = proposal(c, "a", "b", "c");
@@ -156,7 +161,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A list with different processes at the same addresses belongs to a different cluster")
+      "A list of replicas with different processes at the same addresses belongs to a"
+          + " different cluster")
   void originCoversTheIdentities() {
     MachineDriver c = bound();
     Configuration later = withOtherProcess(proposal(c, "a", "c", "d"), "d");
@@ -165,7 +171,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A founder that is not bound accepts a later proposal, even after it has voted")
+  @DisplayName(
+      "A founding replica that is not bound to a list accepts a later bootstrap proposal,"
+          + " even after it has voted")
   void replacesAProposal() {
     MachineDriver c = replica("c", "a", "b", "d");
     poll(c, "a", 0, proposal(c, "a", "c", "d"));
@@ -177,7 +185,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A bound founder keeps its list against every proposal, and every other winner")
+  @DisplayName(
+      "A replica that is bound to a member list refuses every other bootstrap proposal, and"
+          + " every leader of another list")
   void staysBound() {
     MachineDriver c = bound();
     Configuration before = c.configuration();
@@ -196,7 +206,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A persistent member accepts no proposal from replicas")
+  @DisplayName("A persistent member does not accept a bootstrap proposal from replicas")
   void onlyReplicasTakeProposals() {
     MachineDriver c =
         new MachineDriver(
@@ -211,7 +221,9 @@ class ReplicaRulesTest {
   // ---- the first leader
 
   @Test
-  @DisplayName("No term begins before every founder has agreed, even if a quorum would vote")
+  @DisplayName(
+      "Replicas begin their first term only when every founder has agreed, even if a quorum"
+          + " has granted the pre-vote")
   void campaignNeedsAll() {
     MachineDriver a = replica("a", "b", "c").propose().untilPreCandidate();
     a.grantPreVote("b");
@@ -221,7 +233,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("The winner is active only when all founders are bound, including the observers")
+  @DisplayName(
+      "The first leader of replicas is active only when all founders, including the"
+          + " observers, are bound to its list")
   void activeWhenAllAreBound() {
     MachineDriver a = replica("a", "b", "c", "d:observer").propose().electByAllFounders();
     a.acknowledge("b");
@@ -254,7 +268,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("The first term is above the wall clock, and later terms do not need the wall clock")
+  @DisplayName(
+      "The first term of replicas is higher than the wall clock in hundredths of a second,"
+          + " and later terms do not need the clock")
   void firstTermIsAboveTheClock() {
     MachineDriver a = replica("a", "b", "c").propose();
     assertTrue(a.machine().needsWallClock());
@@ -264,7 +280,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("The first term is above any term that a founder has sent in a reply or a request")
+  @DisplayName(
+      "The first term of replicas is higher than any term that a founder has sent in a"
+          + " reply or a request")
   void firstTermIsAboveTheFounders() {
     MachineDriver answered = replica("a", "b:observer").propose().untilPreCandidate();
     answered.refuse("b", answered.lastCall("b", PreVoteRequest.class), Verdict.NOT_A_VOTER, 9_000);
@@ -306,7 +324,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A leader records a chosen member's identity before that member has replied")
+  @DisplayName(
+      "A leader of replicas records a new member's identity in the configuration before"
+          + " that member has replied")
   void recordsChosenIdentities() {
     MachineDriver a = replica("a", "b:observer").propose().electByAllFounders().untilConfirmed();
     List<ConfigurationMember> chosen = a.withIdentities("a", "b:observer", "c:observer");
@@ -325,7 +345,9 @@ class ReplicaRulesTest {
   // ---- starting again
 
   @Test
-  @DisplayName("A restart drops identity, configuration and leader, and keeps the term")
+  @DisplayName(
+      "A replica that starts again drops its identity, its configuration and its leader,"
+          + " and keeps its term")
   void restarts() {
     MachineDriver c = bound();
     c.step(new Input.Restarted(OTHER_IDENTITY));
@@ -357,7 +379,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A candidate that restarts counts no vote for its former identity")
+  @DisplayName(
+      "A replica that starts again while it is a candidate does not count votes for its"
+          + " former identity")
   void restartEndsACandidacy() {
     MachineDriver a = replica("a", "b").propose().untilPreCandidate();
     a.grantPreVote("b");
@@ -369,7 +393,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A leader, whether active or not, and a persistent member ignore the input Restarted")
+      "The input Restarted is ignored by a persistent member, and by a leading replica"
+          + " whether or not it is active")
   void ignoresARestart() {
     MachineDriver elected = replica("a", "b", "c").propose().electByAllFounders();
     MachineDriver active = replica("a", "b", "c").propose().electByAllFounders().untilConfirmed();
@@ -388,7 +413,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A replica that moves gets a new id, incarnation and identity, and refuses an old proposal")
+      "A replica that moves to another address gets a new id, incarnation and identity, and"
+          + " refuses an old bootstrap proposal")
   void moves() {
     MachineDriver c = replica("c", "a");
     Configuration old = proposal(c, "a", "c");
@@ -402,7 +428,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A replica with a proposal or a cluster ignores a move, as does a persistent member")
+  @DisplayName(
+      "A move to another address is ignored by a replica that has a bootstrap proposal or a"
+          + " cluster, and by a persistent member")
   void ignoresAMove() {
     MachineDriver proposer = replica("a", "b").propose();
     for (MachineDriver node : List.of(proposer, bound(), MachineDriver.following(1, "a", "b"))) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class RestartTest {
 
   @Test
-  @DisplayName("Raft figure 2: term and vote are \"persistent state on all servers\"")
+  @DisplayName("Raft figure 2: a server keeps its term and its vote across a restart")
   void remembersTermAndVote() {
     MachineDriver a = MachineDriver.restarted(5, Optional.of("b"), "a", "b", "c");
     a.pass(MachineDriver.MIN_ELECTION);
@@ -33,7 +33,8 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 1: after a crash, a node leads the next term, never the same term again")
+  @DisplayName(
+      "Design, section 1: after a crash, a node leads the next term, never the same term again")
   void neverLeadsATermTwice() {
     MachineDriver a = MachineDriver.restarted(5, Optional.of("a"), "a", "b", "c");
 
@@ -44,7 +45,9 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 1: each start has an incarnation above all earlier ones, durably")
+  @DisplayName(
+      "Design, section 3 rule 1: at each start, a node stores an incarnation that is higher"
+          + " than all its earlier incarnations")
   void incarnationGrows() {
     MachineDriver a = MachineDriver.restarted(5, Optional.empty(), "a", "b", "c");
 
@@ -78,7 +81,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 4: a sole voter leads again after a crash, in a newer term")
+  @DisplayName("Design, section 4: a sole voter leads again after a crash, in a newer term")
   void aloneAfterRestart() {
     MachineDriver a = MachineDriver.restarted(new Ballot(5, Optional.of("a")), 0, "a");
 
@@ -89,8 +92,8 @@ class RestartTest {
 
   @Test
   @DisplayName(
-      "Design 4: if its timer fires very late, a follower waits another"
-          + " heartbeat interval for messages")
+      "Design, section 4: if its timer fires very late, a follower waits another heartbeat"
+          + " interval for messages")
   void lateWakeUpReArms() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(10_000);
@@ -108,7 +111,8 @@ class RestartTest {
 
   @Test
   @DisplayName(
-      "Design 4: a heartbeat that was queued during a pause keeps a follower from campaigning")
+      "Design, section 4: a heartbeat that was queued during a pause keeps a follower from"
+          + " campaigning")
   void lateWakeUpDrainsFirst() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(10_000);
@@ -122,7 +126,8 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 4: just after a pause, a follower does not help to depose its leader")
+  @DisplayName(
+      "Design, section 4: just after a pause, a follower does not help to depose its leader")
   void noVoteAfterStandingStill() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(10_000);
@@ -134,7 +139,8 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 4: after a pause, a node without a leader grants a pre-vote at once")
+  @DisplayName(
+      "Design, section 4: after a pause, a node without a leader grants a pre-vote at once")
   void lateWithoutLeader() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.pass(MachineDriver.MAX_ELECTION);
@@ -144,7 +150,8 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 4: after a pause, a node that suspects its leader grants a pre-vote at once")
+  @DisplayName(
+      "Design, section 4: after a pause, a node that suspects its leader grants a pre-vote at once")
   void lateWithEvidence() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.step(new Input.PeerSuspected("b"));
@@ -155,8 +162,8 @@ class RestartTest {
 
   @Test
   @DisplayName(
-      "Design 4: if its timer fires slightly late, a follower campaigns within a heartbeat"
-          + " interval")
+      "Design, section 4: if its timer fires slightly late, a follower campaigns within a"
+          + " heartbeat interval")
   void slightlyLateWakeUp() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(MachineDriver.MAX_ELECTION);
@@ -168,7 +175,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 3: a timer that fires too early does no harm and is armed again")
+  @DisplayName("Design, section 3: a timer that fires too early does no harm and is armed again")
   void earlyTimer() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -193,7 +200,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 9: a node fails if its store cannot write, and reports the reason")
+  @DisplayName("Design, section 9: a node fails if its store cannot write, and reports the reason")
   void storeFails() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(1);
@@ -211,7 +218,8 @@ class RestartTest {
 
   @Test
   @DisplayName(
-      "Design 1: if the write of a vote fails, the vote is refused and the term does not change")
+      "Design, section 1: if the write of a vote fails, the vote is refused and the term"
+          + " does not change")
   void failedWriteHasNotHappened() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     a.step(
@@ -229,7 +237,8 @@ class RestartTest {
 
   @Test
   @DisplayName(
-      "Design 1: a new leader whose first write fails announces the loss of its leadership")
+      "Design, section 1: a new leader whose first write fails announces the loss of its"
+          + " leadership")
   void failedWriteOfANewLeader() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c").withSlowDisk();
     a.grantVote("b", 0);
@@ -243,7 +252,8 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 1: a node whose disk has failed refuses requests, and does nothing else")
+  @DisplayName(
+      "Design, section 1: a node whose disk has failed refuses requests, and does nothing else")
   void failedNodeTakesNoPart() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.heartbeat("b", 1);

@@ -37,7 +37,7 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 1: a sender that is not in the configuration is refused")
+  @DisplayName("Design, section 3 rule 1: a sender that is not in the configuration is refused")
   void strangersAreNotHeard() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     NodeView before = a.view();
@@ -49,8 +49,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design 3 rule 1: an unknown sender is accepted if it is authenticated"
-          + " and is in the newer configuration that it sends")
+      "Design, section 3 rule 1: an unknown sender is accepted if it is authenticated and"
+          + " is in the newer configuration that it sends")
   void strangerWithNewerConfiguration() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     Configuration newer = a.changed(2, 5, "a", "b", "c", "d");
@@ -67,8 +67,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design 5 rule 4: an outdated voter accepts a configuration from a"
-          + " sender that knows the voter's identity")
+      "Design, section 5 rule 4: an outdated voter accepts a newer configuration from an"
+          + " unknown sender that presents the voter's identity")
   void sleeperLearns() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     Configuration guessed = a.changed(2, 5, "a", "d", "e");
@@ -85,7 +85,7 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design 5 rule 4: a member that missed its removal gets the current"
+      "Design, section 5 rule 4: a member that missed its removal gets the current"
           + " configuration if it proves its former membership")
   void removedWhileAway() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d").identified("a", "b", "c", "d");
@@ -105,7 +105,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design 3 rule 1: a newer configuration that does not include its sender is not installed")
+      "Design, section 3 rule 1: a newer configuration that does not include its sender is"
+          + " not installed")
   void newerConfigurationWithoutItsSender() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     Configuration newer = a.configuration().withId(new ConfigurationId(2, 5));
@@ -117,7 +118,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design 3 rule 1: a reply from a non-member changes nothing, even with a higher term")
+      "Design, section 3 rule 1: a reply from a non-member changes nothing, even with a"
+          + " higher term")
   void repliesOfStrangers() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     PeerRequest.PreVoteRequest request = a.lastCall("b", PeerRequest.PreVoteRequest.class);
@@ -136,7 +138,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design 5 rule 4: a newer configuration is accepted from a member with a known identity")
+      "Design, section 5 rule 4: a newer configuration is accepted from a member with a"
+          + " known identity")
   void knownMemberBringsOne() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     Configuration newer = a.changed(2, 5, "a", "b", "c", "d");
@@ -146,7 +149,8 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 1: a request from an earlier incarnation is refused, with a warning")
+  @DisplayName(
+      "Design, section 3 rule 1: a request from an earlier incarnation is refused, with a warning")
   void earlierIncarnationOfARequest() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     long identity = a.peer("b").identity();
@@ -160,7 +164,7 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 1: a vote from an earlier incarnation does not count")
+  @DisplayName("Design, section 3 rule 1: a vote from an earlier incarnation does not count")
   void earlierIncarnationOfAReply() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b").untilPreCandidate();
     a.grantPreVote("b");
@@ -179,7 +183,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design 3 rule 6: a vote does not count unless it comes from the member that was asked")
+      "Design, section 3 rule 6: a vote does not count unless it comes from the member that"
+          + " was asked")
   void replyOfAnother() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     PeerRequest.VoteRequest request = a.lastCall("b", PeerRequest.VoteRequest.class);
@@ -194,7 +199,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 5: a member with another state directory is refused, with one warning")
+  @DisplayName(
+      "Design, section 5: a member that returns with a different state directory is"
+          + " refused, with one warning")
   void anotherStateDirectory() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     Configuration known =
@@ -214,7 +221,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 5: a vote that comes from another state directory does not count")
+  @DisplayName(
+      "Design, section 5: a vote does not count if the voter has a different state"
+          + " directory than the configuration records")
   void voteOfAnotherStateDirectory() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     Configuration known =
@@ -238,7 +247,7 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 5: a cluster that began with different initial members is refused")
+  @DisplayName("Design, section 5: a cluster that began with different initial members is refused")
   void originsDiffer() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     Configuration theirs =
@@ -253,7 +262,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 5: another process with the same id is refused, and an operator is told")
+  @DisplayName(
+      "Design, section 5: a node refuses a second process that has the node's own id, and"
+          + " logs a warning")
   void sameId() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -264,7 +275,8 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 5: a node also installs a newer configuration that arrives in a reply")
+  @DisplayName(
+      "Design, section 5: a node also installs a newer configuration that arrives in a reply")
   void newerConfigurationInAReply() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     PeerRequest request = a.lastCall("b", PeerRequest.PreVoteRequest.class);
@@ -280,7 +292,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design 5: a joining node does not campaign, and gets its configuration from the leader")
+      "Design, section 5: a joining node does not campaign, and gets its configuration from"
+          + " the leader")
   void joiningNode() {
     MachineDriver d =
         MachineDriver.of(
@@ -305,7 +318,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design 5: a node raises an incarnation that was refused as stale only on its first start")
+      "Design, section 5: a node whose incarnation is refused as stale raises it only if"
+          + " this is the node's first start")
   void incarnationWithoutAClock() {
     MachineDriver fresh = MachineDriver.of("a", "b", "c");
     MachineDriver restarted = MachineDriver.restarted(3, Optional.empty(), "a", "b", "c");

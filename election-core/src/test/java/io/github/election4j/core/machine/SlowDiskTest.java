@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * A write completes asynchronously, like a call to a peer (design, section 3). These tests check
  * what waits for the write, what does not, and what happens while the disk hangs.
  */
-@DisplayName("With a slow disk,")
+@DisplayName("The state machine with a slow disk")
 class SlowDiskTest {
 
   private static MachineDriver preCandidate(String... ids) {
@@ -67,7 +67,7 @@ class SlowDiskTest {
   // ---- what waits
 
   @Test
-  @DisplayName("a vote is sent only when it is durable")
+  @DisplayName("A voter sends its vote only after the vote is durable on disk")
   void voteWaits() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
 
@@ -79,7 +79,8 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("a write that holds no vote does not extend a follower's election timeout")
+  @DisplayName(
+      "A slow disk write that contains no vote does not extend a follower's election timeout")
   void timeoutWithoutVote() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     heartbeat(a, "b", 3);
@@ -92,7 +93,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("no reply or view reveals a term before that term is durable")
+  @DisplayName("No reply or view reveals a term before that term is durable")
   void termWaits() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
 
@@ -109,7 +110,7 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "the published view matches the announced events, even while a later term is being written")
+      "The published view matches the announced events, even while a later term is being written")
   void viewFollowsEvents() {
     MachineDriver a = preCandidate("a", "b", "c").withSlowDisk();
     heartbeat(a, "b", 3);
@@ -126,7 +127,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("a candidate requests votes while its own vote is being written")
+  @DisplayName("A candidate requests votes while its own vote is being written")
   void questionsDoNotWait() {
     MachineDriver a = preCandidate("a", "b", "c").withSlowDisk();
 
@@ -138,7 +139,8 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "a candidate that raises its incarnation requests votes again only when that is durable")
+      "A candidate that raises its incarnation requests votes again only when the new"
+          + " incarnation is durable")
   void laterStartWaits() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c").withSlowDisk();
     VoteRequest asked = a.lastCall("c", VoteRequest.class);
@@ -159,7 +161,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("a candidate does not lead before its own vote is durable")
+  @DisplayName("A candidate does not lead before its own vote is durable")
   void ownVoteCountsWhenDurable() {
     MachineDriver a = preCandidate("a", "b", "c").withSlowDisk();
     a.grantPreVote("b");
@@ -176,7 +178,7 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "a winner whose vote is durable announces its leadership without waiting for the next write")
+      "A winner whose vote is durable announces its leadership without waiting for the next write")
   void winnerDoesNotWaitForItsConfiguration() {
     MachineDriver a = preCandidate("a", "b", "c");
     a.grantPreVote("b");
@@ -192,8 +194,8 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "a winner's configuration takes effect only when it is durable, even if"
-          + " peers have confirmed it")
+      "A new leader's configuration takes effect only when it is durable, even if peers"
+          + " have already confirmed it")
   void winnersConfigurationIsNotInForce() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT);
@@ -213,7 +215,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("a follower confirms a configuration only when it is durable")
+  @DisplayName("A follower confirms a configuration only when that configuration is durable")
   void confirmationWaits() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.heartbeat("b", 1);
@@ -235,7 +237,8 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("a leader neither publishes nor sends a change of members before it is durable")
+  @DisplayName(
+      "A leader neither publishes nor sends a membership change before the change is durable")
   void changeOfMembersWaits() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c").withSlowDisk();
     ConfigurationId before = a.configuration().id();
@@ -251,7 +254,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("a hand-over waits for a configuration that is being written")
+  @DisplayName("A hand-over waits for a configuration that is being written")
   void handOverWaits() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c").withSlowDisk();
     a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b", "c", "d:observer")));
@@ -271,7 +274,9 @@ class SlowDiskTest {
   // ---- inputs during a write
 
   @Test
-  @DisplayName("only one write is in progress, and all later changes go into the next write")
+  @DisplayName(
+      "At most one disk write is in progress at a time, and all later changes go into the"
+          + " next write")
   void oneWriteAtATime() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     heartbeat(a, "b", 1);
@@ -290,7 +295,9 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("a voter's election timeout starts again when its vote is finally sent")
+  @DisplayName(
+      "A voter's election timeout starts again when its vote is finally sent after a slow"
+          + " disk write")
   void voterWaitsAgain() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     askVote(a, "b", 1);
@@ -303,7 +310,9 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("a candidate still wins if its write takes as long as the shortest election timeout")
+  @DisplayName(
+      "A candidate still wins if writing its own vote takes as long as the shortest"
+          + " election timeout")
   void electsWithTheSlowestDisk() {
     MachineDriver a = preCandidate("a", "b", "c").withSlowDisk();
     a.grantPreVote("b");
@@ -319,7 +328,9 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("a candidate waits for its write in the same term, however long the write takes")
+  @DisplayName(
+      "A candidate stays in the same term while its own vote is being written, however long"
+          + " the write takes")
   void candidateWaitsForItsDisk() {
     MachineDriver a = preCandidate("a", "b", "c").withSlowDisk();
     a.grantPreVote("b");
@@ -337,8 +348,8 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "a leader whose lease expires steps down and announces the loss without waiting for the"
-          + " write")
+      "A leader whose lease expires steps down and announces the loss without waiting for a"
+          + " pending disk write")
   void lossDoesNotWait() {
     MachineDriver a = preCandidate("a", "b", "c");
     a.grantPreVote("b");
@@ -356,7 +367,8 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "a leader that receives a higher term announces its loss without waiting for the write")
+      "A leader that receives a higher term announces the loss of its leadership without"
+          + " waiting for the term to be written")
   void lossByAHigherTermDoesNotWait() {
     MachineDriver a = MachineDriver.leading("a", "b", "c").withSlowDisk();
 
@@ -368,7 +380,9 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("only a bounded number of replies is queued, and no requests are queued")
+  @DisplayName(
+      "While the disk hangs, a node queues only a bounded number of replies, and no"
+          + " outgoing requests")
   void whatWaitsIsBounded() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     long refused = 0;
@@ -392,7 +406,8 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "a close refuses the waiting requests, and a write that completes afterwards has no effect")
+      "Closing a node refuses the requests that wait for a disk write, and the later"
+          + " completion of that write has no effect")
   void answersAfterTheEnd() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     heartbeat(a, "b", 4);

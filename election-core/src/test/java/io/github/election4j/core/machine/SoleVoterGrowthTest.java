@@ -41,7 +41,8 @@ class SoleVoterGrowthTest {
 
   @Test
   @DisplayName(
-      "adds the third voter only after it has held an ordinary lease for a full lease length")
+      "A cluster that grows from one voter adds the third voter only after the leader has"
+          + " held an ordinary lease for its full length")
   void thirdVoterWaits() {
     growTo("a", "b", "c");
     passWithReplies(MachineDriver.LEASE);
@@ -54,7 +55,9 @@ class SoleVoterGrowthTest {
   }
 
   @Test
-  @DisplayName("does not add the third voter if it pauses before its ordinary lease has held")
+  @DisplayName(
+      "A cluster that grows from one voter does not add the third voter if the leader"
+          + " pauses during its first ordinary lease")
   void pause() {
     growTo("a", "b", "c");
 
@@ -65,7 +68,7 @@ class SoleVoterGrowthTest {
   }
 
   @Test
-  @DisplayName("adds the second voter at once")
+  @DisplayName("A sole voter adds a second voter without waiting")
   void secondVoter() {
     growTo("a", "b");
 

@@ -87,7 +87,8 @@ class StretchTest {
   // ---- the leader
 
   @Test
-  @DisplayName("A leader asks for a longer promise in a separate round, after a regular round")
+  @DisplayName(
+      "A leader asks for a longer promise in a separate round of heartbeats, after a regular round")
   void regularRoundsGoOnUntilTheGrant() {
     MachineDriver a = leading("a", "b", "c");
     want(a, 600);
@@ -127,7 +128,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("Each reply and each beat counts with the length of its own request")
+  @DisplayName(
+      "Each reply or confirmation extends the lease according to the promise length of its"
+          + " own request")
   void countsEachPromiseWithItsOwnLength() {
     MachineDriver a = leading("a", "b", "c", "d", "e");
     want(a, CEILING);
@@ -147,8 +150,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "Shrinking does not shorten the current lease, and lowers the stored"
-          + " promise only after it has expired")
+      "Shrinking the timeouts does not shorten the current lease, and lowers the stored"
+          + " promise only after that promise has expired")
   void shrinkingKeepsTheLease() {
     MachineDriver a = stretchedByB();
     want(a, 150);
@@ -217,7 +220,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A founder's contact wait is longer than the heartbeat interval of a leader at the ceiling")
+      "A founder's contact wait is longer than the heartbeat interval of a leader whose"
+          + " timeouts are stretched to the maximum")
   void callsUnknownMembersWithinTheirWait() {
     MachineDriver a = started("a", "b", "c");
     want(a, CEILING);
@@ -259,7 +263,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A leader that steps down reports its own promise, even if its lease seems to have expired")
+      "A leader that steps down reports its promise to itself in its next vote, even if its"
+          + " lease seems to have expired")
   void promisesToItself() {
     MachineDriver reset = stretchedByB();
     reset.step(new Input.ResetRequested());
@@ -272,7 +277,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A leader whose task overruns reports its own promise, even without stretching")
+  @DisplayName(
+      "A leader whose task overruns the grace period reports its promise to itself in its"
+          + " next vote, even without stretching")
   void promisesToItselfAfterAnOverrun() {
     MachineDriver a = leading("a", "b", "c");
     a.step(new Input.ResignRequested(Optional.empty()));
@@ -286,7 +293,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A preferred successor stays preferred between two heartbeats at the stretched interval")
+      "With stretched timeouts, a hand-over still chooses the voter with the highest"
+          + " priority if another voter has replied more recently")
   void prefersByPriorityBetweenHeartbeats() {
     MachineDriver a = leading("a", "b:5", "c:1");
     want(a, CEILING);
@@ -307,7 +315,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A sole voter writes no long promise, which would delay its restart")
+  @DisplayName(
+      "A sole voter does not store a stretched promise, because that promise would delay"
+          + " its restart")
   void soleVoterKeepsItsTimes() {
     MachineDriver a = started("a");
     want(a, CEILING);
@@ -345,7 +355,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A candidate with fixed times waits for a promise of the default ceiling")
+  @DisplayName(
+      "A winner with fixed timeouts waits for a remaining promise as long as the default"
+          + " maximum timeout, and logs no warning")
   void fixedCandidateWaitsForALongPromise() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     long end = a.nowNanos() + CEILING * MILLISECOND;
@@ -361,7 +373,9 @@ class StretchTest {
   // ---- the follower
 
   @Test
-  @DisplayName("A follower's election timeout follows its leader's promise, up to its own ceiling")
+  @DisplayName(
+      "A follower's election timeout grows with the promise that its leader requests, up to"
+          + " the follower's own maximum timeout")
   void followsTheLeadersPromise() {
     for (long promise : List.of(150L, 600L, CEILING, 3 * CEILING)) {
       MachineDriver a = started("a", "b", "c");
@@ -377,7 +391,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A member without a leader extends its election timeout as soon as its process stretches")
+      "A member without a leader extends its election timeout as soon as its process"
+          + " stretches the timeouts")
   void postponesTheFirstTimeout() {
     MachineDriver a = started("a", "b", "c").pass(100);
     want(a, CEILING);
@@ -395,7 +410,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A shorter promise shortens the timeout at once, but does not revoke a longer promise")
+      "A heartbeat with a shorter promise shortens a follower's timeout at once, but does"
+          + " not revoke an earlier, longer promise")
   void followerShrinks() {
     MachineDriver a = started("a", "b", "c");
     a.heartbeat("b", 1, CEILING);
@@ -406,7 +422,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A reply to a longer promise waits for the disk, but a reply to a regular promise does not")
+      "A follower's reply waits for the disk if the heartbeat asks for a longer promise"
+          + " than is stored, but not otherwise")
   void onlyTheLongerPromiseWaits() {
     MachineDriver a = started("a", "b", "c");
     a.heartbeat("b", 1, 150);
@@ -435,7 +452,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A member with fixed times refuses its leader's long promise without a warning")
+  @DisplayName(
+      "A follower with fixed timeouts refuses its leader's request for a long promise, and"
+          + " logs no warning")
   void fixedFollowerRefusesQuietly() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     assertEquals(Verdict.IMPLAUSIBLE, a.heartbeat("b", 1, 1_200).header().verdict());
@@ -445,7 +464,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A member with fixed times warns once of a candidate's long promise")
+  @DisplayName(
+      "A member with fixed timeouts refuses a candidate's request for a long promise, and"
+          + " warns only once")
   void fixedVoterWarnsOnce() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     VoteRequest request =

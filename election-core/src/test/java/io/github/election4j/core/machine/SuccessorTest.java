@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
 class SuccessorTest {
 
   @Test
-  @DisplayName("Thesis 3.10, design 6: the successor campaigns at once, without a pre-vote")
+  @DisplayName(
+      "Thesis 3.10; design, section 6: the successor in a hand-over campaigns at once,"
+          + " without a pre-vote")
   void campaignsAtOnce() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -50,7 +52,8 @@ class SuccessorTest {
 
   @Test
   @DisplayName(
-      "Design 4: the release also voids the successor's own promise, so it is active at once")
+      "Design, section 4: the leader's release also voids the successor's own promise, so"
+          + " the successor is active at once")
   void needNotWait() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.timeoutNow("a", 1);
@@ -62,7 +65,7 @@ class SuccessorTest {
   }
 
   @Test
-  @DisplayName("Raft 5.1: TimeoutNow of an old term is refused")
+  @DisplayName("Raft 5.1: a follower refuses a TimeoutNow request from an earlier term")
   void oldTerm() {
     MachineDriver b = MachineDriver.following(5, "b", "a", "c");
 
@@ -73,7 +76,8 @@ class SuccessorTest {
 
   @Test
   @DisplayName(
-      "Design 6: TimeoutNow is refused unless the leader sends it with its release of this term")
+      "Design, section 6: a follower refuses TimeoutNow unless it comes from the leader,"
+          + " with the leader's release for the current term")
   void notTheLeader() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -92,7 +96,8 @@ class SuccessorTest {
 
   @Test
   @DisplayName(
-      "Design 4: a repeated TimeoutNow is refused once the successor has begun the next term")
+      "Design, section 4: a repeated TimeoutNow is refused once the successor has begun the"
+          + " next term")
   void secondTimeoutNowChangesNothing() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.timeoutNow("a", 1);
@@ -103,7 +108,8 @@ class SuccessorTest {
 
   @Test
   @DisplayName(
-      "Design 3 rule 2: a voter honours only its current leader's release of the current term")
+      "Design, section 3 rule 2: a voter honours only its current leader's release of the"
+          + " current term")
   void otherReleasesAreNotObeyed() {
     MachineDriver c = MachineDriver.following(3, "c", "a", "b");
 
@@ -117,7 +123,8 @@ class SuccessorTest {
 
   @Test
   @DisplayName(
-      "Design 4: a successor discards the release when it gets a heartbeat from another leader")
+      "Design, section 4: a successor discards the release when it gets a heartbeat from"
+          + " another leader")
   void releaseIsForgotten() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.timeoutNow("a", 1);

@@ -10,12 +10,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("A leader")
+@DisplayName("The time at which a leader steps down")
 class TenureTest {
 
   @ParameterizedTest
   @CsvSource({"ELECTED, 1100", "GAINED, 1060", "GIVEN_UP, 1060"})
-  @DisplayName("may keep its role beyond a short first lease only while no task or job can run")
+  @DisplayName(
+      "A leader may keep its role after a short first lease has expired only if it has"
+          + " never been active")
   void stepDown(Tenure.Stage stage, long expectedNanos) {
     Tenure tenure = new Tenure(new Tenure.Start(1_000, 1_000, 1_000), 1_060, stage);
 

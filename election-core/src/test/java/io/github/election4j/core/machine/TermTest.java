@@ -35,7 +35,9 @@ class TermTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 1: a refused pre-candidate campaigns above the term of the refusal")
+  @DisplayName(
+      "Design, section 3 rule 1: a pre-candidate that is refused with a higher term later"
+          + " campaigns above that term, without adopting it first")
   void refusedPreVoteChangesNoTerm() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     PeerRequest.PreVoteRequest request = a.lastCall("b", PeerRequest.PreVoteRequest.class);
@@ -67,7 +69,7 @@ class TermTest {
   }
 
   @Test
-  @DisplayName("Raft figure 2: term \"updated on stable storage before responding to RPCs\"")
+  @DisplayName("Raft figure 2: a server writes a new term to disk before it replies to the request")
   void termIsDurableFirst() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -79,7 +81,8 @@ class TermTest {
 
   @Test
   @DisplayName(
-      "Design 3 rule 1: granting a pre-vote for a higher term does not change the voter's term")
+      "Design, section 3 rule 1: granting a pre-vote for a higher term does not change the"
+          + " voter's term")
   void preVoteChangesNoTerm() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -90,7 +93,7 @@ class TermTest {
 
   @Test
   @DisplayName(
-      "Design 3 rule 1: a leader adopts the higher term of a node that refuses its"
+      "Design, section 3 rule 1: a leader adopts the higher term of a node that refuses its"
           + " heartbeat, so the next election is above that term")
   void stuckNodeIsFreed() {
     MachineDriver stuck = MachineDriver.restarted(20, Optional.empty(), "a", "b", "c");
@@ -108,7 +111,8 @@ class TermTest {
   }
 
   @Test
-  @DisplayName("Raft 5.1: requests are sent again to the peers that have not replied")
+  @DisplayName(
+      "Raft 5.1: pre-vote and vote requests are sent again to the peers that have not replied")
   void retries() {
     MachineDriver preCandidate = MachineDriver.of("a", "b", "c", "d", "e").untilPreCandidate();
     preCandidate.grantPreVote("b");
@@ -123,7 +127,7 @@ class TermTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 6: a candidate ignores a late reply to its pre-vote")
+  @DisplayName("Design, section 3 rule 6: a candidate ignores a late reply to its pre-vote")
   void unmatchedRepliesChangeNothing() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     PeerRequest.PreVoteRequest old = a.lastCall("b", PeerRequest.PreVoteRequest.class);

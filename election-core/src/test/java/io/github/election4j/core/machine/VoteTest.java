@@ -36,7 +36,8 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 2: a voter repeats its vote for the same candidate in the same term")
+  @DisplayName(
+      "Design, section 3 rule 2: a voter repeats its vote for the same candidate in the same term")
   void repeatedVote() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 1);
@@ -47,7 +48,8 @@ class VoteTest {
 
   @Test
   @DisplayName(
-      "Design 3 rule 2: a voter does not repeat its vote for another incarnation of the candidate")
+      "Design, section 3 rule 2: a voter does not repeat its vote for another incarnation"
+          + " of the candidate")
   void notToAnotherStart() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 1);
@@ -62,7 +64,9 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 2: a node votes only in terms above its own (section 5: the trap)")
+  @DisplayName(
+      "Design, section 3 rule 2: a node casts no new vote in its current term, even if it"
+          + " has not voted in that term (section 5 rule 8)")
   void noVoteInOwnTerm() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.pass(MachineDriver.MIN_ELECTION);
@@ -106,7 +110,7 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: a server that gives its vote stays a follower for a timeout")
+  @DisplayName("Raft 5.2: granting a vote restarts the voter's election timeout")
   void grantedVoteRestartsTheTimeout() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -134,7 +138,7 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 2: a voter refuses a candidate that is an observer")
+  @DisplayName("Design, section 3 rule 2: a voter refuses a candidate that is an observer")
   void observerIsNoCandidate() {
     MachineDriver a = MachineDriver.of("a", "b", "o:observer");
 
@@ -143,7 +147,8 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 5: a witness, which has priority 0, gets no vote or pre-vote")
+  @DisplayName(
+      "Design, section 3 rule 5: a witness, which has priority 0, gets no vote or pre-vote")
   void witnessIsNoCandidate() {
     MachineDriver a = MachineDriver.of("a", "b", "w:0");
 
@@ -152,7 +157,8 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 5: a witness, which has priority 0, votes but never campaigns")
+  @DisplayName(
+      "Design, section 3 rule 5: a witness, which has priority 0, votes but never campaigns")
   void witnessVotesAndNeverCampaigns() {
     MachineDriver w = MachineDriver.of("w:0", "a", "b");
 
@@ -165,7 +171,7 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 3: an observer does not vote, but accepts the leader's heartbeats")
+  @DisplayName("Design, section 3: an observer does not vote, but accepts the leader's heartbeats")
   void observerDoesNotVote() {
     MachineDriver o = MachineDriver.of("o:observer", "a", "b");
 
@@ -176,7 +182,9 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 5: a voter refuses an older configuration, and answers with its own")
+  @DisplayName(
+      "Design, section 5: a voter refuses a candidate with an older configuration, and"
+          + " returns its own configuration")
   void olderConfigurationIsRefused() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     a.pass(MachineDriver.MAX_ELECTION);
@@ -191,7 +199,8 @@ class VoteTest {
 
   @Test
   @DisplayName(
-      "Design 5: an outdated voter judges a vote request by the candidate's newer configuration")
+      "Design, section 5: an outdated voter judges a vote request by the candidate's newer"
+          + " configuration")
   void voterLearnsThatItIsOne() {
     MachineDriver a = MachineDriver.of("a:observer", "b", "c");
     Configuration newer = a.changed(3, 2, "a", "b", "c");
@@ -206,7 +215,9 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 5, the trap: a configuration raises the term in the same write")
+  @DisplayName(
+      "Design, section 5 rule 7: a node that installs a configuration raises its term to"
+          + " the configuration's term in the same write")
   void installingRaisesTheTerm() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     Configuration newer = a.configuration().withId(new ConfigurationId(3, 1));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Leadership returns to the preferred member: design, section 6 rule 9. */
-@DisplayName("A leader that yields to a higher priority")
+@DisplayName("The hand-over to a member with a higher priority")
 class YieldTest {
 
   private static final long STEADY = 2_000;
@@ -42,7 +42,8 @@ class YieldTest {
 
   @Test
   @DisplayName(
-      "hands over to the highest-priority member once that member has replied for long enough")
+      "With yieldAfter, a leader hands over to the member with the highest priority once"
+          + " that member has replied for long enough")
   void handsOver() {
     MachineDriver a = leader(STEADY, "a:1", "b:2", "c:3");
 
@@ -55,7 +56,9 @@ class YieldTest {
   }
 
   @Test
-  @DisplayName("lets repetitions postpone its timer only if no other member is preferred")
+  @DisplayName(
+      "With yieldAfter, repeated heartbeats postpone the leader's timer only if no other"
+          + " member has a higher priority")
   void looksAtAnswers() {
     MachineDriver preferred = leader(STEADY, "a:3", "b:2", "c:1");
     MachineDriver other = leader(STEADY, "a:1", "b:2", "c:3");
@@ -68,7 +71,9 @@ class YieldTest {
   }
 
   @Test
-  @DisplayName("keeps leading while the preferred member replies only intermittently")
+  @DisplayName(
+      "With yieldAfter, a leader keeps leading while the preferred member replies only"
+          + " intermittently")
   void flapping() {
     MachineDriver a = leader(STEADY, "a:2", "b:1", "c:3");
 
@@ -81,7 +86,9 @@ class YieldTest {
   }
 
   @Test
-  @DisplayName("keeps leading if no other member has a higher priority, or if yielding is disabled")
+  @DisplayName(
+      "A leader keeps leading if no other member has a higher priority, or if yieldAfter is"
+          + " disabled")
   void leadsOn() {
     MachineDriver highest = leader(STEADY, "a:3", "b:3", "c:2");
     MachineDriver usual = leader(0, "a:1", "b:2", "c:3");
