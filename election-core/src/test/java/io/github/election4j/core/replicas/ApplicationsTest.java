@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Design, section 8 rule 7. */
-@DisplayName("Beside another application, a replica")
+@DisplayName("Replicas whose list may include another application's processes")
 class ApplicationsTest extends PlayedReplicas {
 
   private static final long OTHER = -8;
@@ -50,7 +50,9 @@ class ApplicationsTest extends PlayedReplicas {
     "b, 1, true, false",
     "ac, 60, true, false"
   })
-  @DisplayName("joins by a listed process that has run for the staleness, or whose list agrees")
+  @DisplayName(
+      "A replica joins the cluster of a listed process only if that process has run for the"
+          + " staleness time, or lists both of them")
   void joinsOnEvidence(String list, long uptime, boolean listsBoth, boolean joins) {
     listed = list;
     leads('b', ORIGIN, () -> details(-uptime * SECOND, listsBoth));
@@ -61,7 +63,9 @@ class ApplicationsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"60, true", "1, false"})
-  @DisplayName("follows only a process of its own application to a leader that its list lacks")
+  @DisplayName(
+      "A replica joins an unlisted leader only if a process of the replica's own"
+          + " application refers it to that leader")
   void followsOwnMember(long uptime, boolean joins) {
     listed = "b";
     reports(
@@ -77,7 +81,9 @@ class ApplicationsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"60, true", "1, false"})
-  @DisplayName("takes the uptime of a released replica from its incarnation")
+  @DisplayName(
+      "A replica derives the uptime of a peer from the peer's incarnation if the peer runs"
+          + " an older release that reports no uptime")
   void joinsReleasedCluster(long uptime, boolean joins) {
     listed = "b";
     incarnation = wallMillis() - uptime * 1_000;
@@ -87,7 +93,9 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("stops calling the other's leader when its list has dropped that address")
+  @DisplayName(
+      "A leading replica does not ask to join another cluster whose leader it finds at a"
+          + " listed address")
   void stopsCallingOtherLeader() {
     listed = "abcz";
     leads('z', OTHER, () -> details(now, false));
@@ -96,7 +104,9 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("looks up at once when it leads, however recently it has as a follower")
+  @DisplayName(
+      "A replica that becomes the leader looks up the replica list at once, however recent"
+          + " its last lookup was")
   void looksUpAsNewLeader() {
     listed = "abc";
     review(without(Configuration.NONE));
@@ -106,7 +116,8 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("takes no proposal from a process that its list does not name")
+  @DisplayName(
+      "A replica refuses a bootstrap proposal from a process that is not on its replica list")
   void refusesUnlistedProposer() {
     listed = "ab";
     reports('b', Report.State.EMPTY, Optional.empty());
@@ -117,7 +128,9 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("makes no founder of a process at an address that its list has dropped")
+  @DisplayName(
+      "A replica bootstraps without a new process whose address has been dropped from the"
+          + " replica list")
   void foundsWithoutDroppedAddress() {
     listed = "ab";
     search(20);
@@ -144,7 +157,9 @@ class ApplicationsTest extends PlayedReplicas {
     "ab, 1, true, aBC",
     "ab, 60, true, ''"
   })
-  @DisplayName("admits a process that asks to join, and that its list names or cannot name yet")
+  @DisplayName(
+      "A leader admits a process that asks to join if the process is on the replica list,"
+          + " or is too new to be listed yet")
   void admits(String list, long uptime, boolean asks, String wanted) {
     listed = list;
     reports(
@@ -161,7 +176,9 @@ class ApplicationsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"abcz, true", "abc, false"})
-  @DisplayName("gives its cluster up only for one at an address that its list still names")
+  @DisplayName(
+      "A leading replica gives up its cluster for another cluster only if the other"
+          + " leader's address is still on the replica list")
   void yieldsToOwnCluster(String later, boolean resigns) {
     listed = "abcz";
     pass(2, time -> leading("abc", "bc", time));
@@ -178,7 +195,9 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("does not ask the addresses of its start when it becomes the leader")
+  @DisplayName(
+      "A replica that becomes the leader does not contact addresses that were listed only"
+          + " when it started")
   void forgetsFirstList() {
     listed = "abcz";
     search(1);
@@ -190,7 +209,8 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("tells the members that its list omits, and reports them")
+  @DisplayName(
+      "A leader notifies the members that are missing from its replica list, and warns about them")
   void tellsUnlistedMembers() {
     listed = "ay";
     pass(9, time -> leading("abc", "bc", time));
@@ -209,7 +229,9 @@ class ApplicationsTest extends PlayedReplicas {
     "y, true, false",
     "a, true, false"
   })
-  @DisplayName("leaves a cluster if both lists show that it is another's, and says so")
+  @DisplayName(
+      "A replica leaves its cluster only if it and its leader are missing from each other's"
+          + " lists, and warns when the leader omits it")
   void leavesOtherCluster(String list, boolean unlisted, boolean leaves) {
     listed = list;
     leads('b', ORIGIN, () -> details(-HOUR, false));
@@ -226,7 +248,9 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("stays if the leader that had not listed it has ended before the lookup")
+  @DisplayName(
+      "A replica stays in its cluster if the leader whose list omitted it has ended before"
+          + " the replica's own lookup")
   void staysAfterLeaderHasEnded() {
     listed = "abc";
     leads('b', ORIGIN, () -> details(-HOUR, false));

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Design, section 8 rule 3, and the outages that no rule can avoid. */
-@DisplayName("Before and during an outage, a replica")
+@DisplayName("Replicas before and during an outage")
 class OutagesTest extends PlayedReplicas {
 
   private void member(char letter, Report.State state, int zone) {
@@ -56,7 +56,9 @@ class OutagesTest extends PlayedReplicas {
     "abcde, '', bcde",
     "abc, bc, a"
   })
-  @DisplayName("that leaves as the leader keeps the number of other voters, unless all leave")
+  @DisplayName(
+      "When a leading replica closes, the other voters keep their votes, unless all of them"
+          + " are closing too")
   void keepsOtherVoters(String members, String closing, String wanted) {
     listed = members.toLowerCase(Locale.ROOT);
     closing.chars().forEach(letter -> member((char) letter, Report.State.LEAVING, 0));
@@ -66,7 +68,7 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("that leaves as the leader replaces a voter that crashes meanwhile")
+  @DisplayName("A leading replica that is closing replaces a voter that crashes during the close")
   void replacesCrashedVoter() {
     listed = "abcd";
     policy.leave();
@@ -77,7 +79,9 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("that leads waits a second before it replaces an ineligible voter, which may close")
+  @DisplayName(
+      "A leading replica waits a second before it replaces an ineligible voter, because"
+          + " that voter may be closing")
   void waitsForIneligibleVoter() {
     listed = "abcd";
     pass(2, time -> leading("abcD", "bcd", time));
@@ -88,7 +92,8 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("that leads removes a closing voter before it gives an observer the vote")
+  @DisplayName(
+      "A leading replica removes a closing voter before it promotes an observer to a voter")
   void removesClosingVoterFirst() {
     listed = "abcd";
     member('c', Report.State.LEAVING, 0);
@@ -100,7 +105,7 @@ class OutagesTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"a, '', true", "aB, b, true", "abc, b, true", "abc, bc, false", "abcD, bcd, false"})
-  @DisplayName("warns as the leader if the next crash can end the cluster")
+  @DisplayName("A leading replica warns if one more crash could leave the cluster without a leader")
   void warnsOfNextCrash(String members, String answering, boolean warns) {
     listed = members.toLowerCase(Locale.ROOT);
     pass(5, time -> leading(members, answering, time));
@@ -109,7 +114,9 @@ class OutagesTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"ab, Run at least three replicas.", "abc, Start the missing replicas."})
-  @DisplayName("advises more replicas only if fewer than three are listed")
+  @DisplayName(
+      "The warning that a crash could end the cluster advises running more replicas only if"
+          + " fewer than three are listed")
   void advisesMoreReplicas(String list, String advice) {
     listed = list;
     pass(5, time -> leading("aB", "b", time));
@@ -122,7 +129,7 @@ class OutagesTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"1, 2, false", "1, 1, true"})
-  @DisplayName("warns as the leader if one zone has the majority")
+  @DisplayName("A leading replica warns if a majority of the voters is in one zone")
   void warnsOfZone(int ofB, int ofC, boolean warns) {
     listed = "abc";
     member('b', Report.State.IN_CLUSTER, ofB);
@@ -132,7 +139,8 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("warns as the leader of an address that stays listed and never answers")
+  @DisplayName(
+      "A leading replica warns about an address that stays on the replica list and never replies")
   void warnsOfSilentAddress() {
     listed = "abcz";
     member('b', Report.State.IN_CLUSTER, 1);
@@ -153,7 +161,9 @@ class OutagesTest extends PlayedReplicas {
     "DNS_NAME, delete its pod",
     "SUPPLIER, make the supplier"
   })
-  @DisplayName("names each silent address with its reason, and the way out for its kind of list")
+  @DisplayName(
+      "A waiting replica reports each silent address with the reason, and the remedy for"
+          + " its kind of replica list")
   void namesWayOut(ReplicaSettings.Source source, String wayOut) {
     policy = policy(source, 1);
     listed = "abc";
@@ -166,7 +176,9 @@ class OutagesTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"UNLISTED, true", "NONE, false"})
-  @DisplayName("blames the leader's list for a late admission only if the leader says so")
+  @DisplayName(
+      "A replica that waits to be admitted mentions the leader's list as the cause only if"
+          + " the leader has reported it as unlisted")
   void namesObstacle(Inquiry.Notice notice, boolean blamesList) {
     listed = "b";
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
@@ -176,7 +188,9 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("repeats a lookup that never returns, with a warning and ever more patience")
+  @DisplayName(
+      "A replica retries a lookup that never returns, with a warning and a longer timeout"
+          + " each time")
   void repeatsLookup() {
     List<Decision.Action> all = new ArrayList<>();
     for (; now < 40 * SECOND; now += STEP) {
@@ -189,7 +203,9 @@ class OutagesTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"false, true", "true, false"})
-  @DisplayName("that has guessed its address joins only when its list has included that address")
+  @DisplayName(
+      "A replica that has guessed its own address joins a cluster only after the replica"
+          + " list has included that address")
   void waitsAtGuessedAddress(boolean guessed, boolean joinsUnlisted) {
     policy = policy(ReplicaSettings.Source.DNS_NAME, 1, guessed);
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
@@ -205,7 +221,9 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("waits for its list, even if a leader of preview 5 invites it")
+  @DisplayName(
+      "A replica does not join a cluster before its replica list includes a member, even if"
+          + " a leader running preview 5 invites it")
   void waitsForList() {
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
     PreVoteRequest plain =
@@ -220,7 +238,9 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("takes no unconfirmed member of preview 5 as evidence for its cluster")
+  @DisplayName(
+      "A replica does not join a cluster on the evidence of a preview 5 member that joined"
+          + " without checking its own replica list")
   void ignoresUnconfirmedMember() {
     listed = "ab";
     reports(
@@ -236,7 +256,9 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("tells another spelling of an address from an unknown host and from a refusal")
+  @DisplayName(
+      "A waiting replica's message distinguishes a differently spelled address, an unknown"
+          + " host and a refused connection")
   void namesEachReason() {
     policy = policy(ReplicaSettings.Source.FIXED_LIST, 1);
     listed = "abcd";

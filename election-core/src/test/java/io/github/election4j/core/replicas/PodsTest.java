@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pod of the process at {@code b} has the UID {@code b1}. {@code b0} is an earlier pod. */
-@DisplayName("With a list of pods, a replica")
+@DisplayName("Replicas with a list of pods")
 class PodsTest extends PlayedReplicas {
 
   private Optional<String> failure = Optional.empty();
@@ -87,7 +87,8 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("bootstraps after the lease")
+  @DisplayName(
+      "A replica with a list of pods bootstraps a cluster after waiting for the longest lease")
   void bootstraps() {
     listed = "a1 b1";
     runs("b1", Optional.empty());
@@ -99,7 +100,9 @@ class PodsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a0", "b1", "a0 b1"})
-  @DisplayName("bootstraps nothing until the list shows its own pod, and says so")
+  @DisplayName(
+      "A replica does not bootstrap a cluster until the list of pods includes its own pod,"
+          + " and reports that it is waiting")
   void waitsForOwnPod(String pods) {
     listed = pods;
     runs("b1", Optional.empty());
@@ -112,7 +115,9 @@ class PodsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"a1 b1, true", "a0 a1 b0 b1, true", "a0 b1, false", "b1, false", "a1 b0, false"})
-  @DisplayName("asks to join only if the list has its own pod and that of a member")
+  @DisplayName(
+      "A replica asks to join a cluster only if the list of pods includes both its own pod"
+          + " and the pod of a member")
   void joins(String pods, boolean asks) {
     listed = pods;
     runs("b1", Optional.of(member('b')));
@@ -122,7 +127,8 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("joins a cluster whose replicas have another kind of list")
+  @DisplayName(
+      "A replica with a list of pods joins a cluster whose replicas have another kind of list")
   void joinsDuringUpdate() {
     listed = "a1 b1";
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
@@ -131,7 +137,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("makes no founder of another pod at a listed address")
+  @DisplayName(
+      "A replica does not bootstrap a cluster while a different pod than the listed pod"
+          + " replies at a listed address")
   void foundsWithoutStranger() {
     listed = "a1 b0";
     runs("b1", Optional.empty());
@@ -142,7 +150,7 @@ class PodsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"a1 b1, aB", "a1 b0, ''", "a1, ''"})
-  @DisplayName("admits only the pods of its list")
+  @DisplayName("A leader with a list of pods admits only the pods that are on the list")
   void admits(String pods, String wanted) {
     listed = pods;
     runs("b1", Optional.empty());
@@ -157,7 +165,9 @@ class PodsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"true, aB", "false, ''"})
-  @DisplayName("admits a pod whose own list names both, while the leader's lookups fail")
+  @DisplayName(
+      "While a leader's lookups fail, it admits a pod only if that pod's own list includes"
+          + " both of them")
   void admitsWithoutList(boolean listsBoth, String wanted) {
     failure = Optional.of("403");
     reports(
@@ -179,7 +189,7 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("calls nobody until the list shows its own pod")
+  @DisplayName("A replica contacts no other replica until the list of pods includes its own pod")
   void isSilentWithoutOwnPod() {
     listed = "b1 c1";
     search(5);
@@ -187,7 +197,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("keeps asking the proposer, however many pods are listed")
+  @DisplayName(
+      "A replica keeps polling the replica that would propose the bootstrap, however many"
+          + " pods are listed")
   void asksProposer() {
     listed = "01 a1 b1 c1 d1 e1 f1 g1 h1 i1 j1 k1 l1 m1 n1 o1 p1";
     search(1);
@@ -197,7 +209,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("says where the list has its pod, if that is not its own address")
+  @DisplayName(
+      "If the list of pods has a replica's pod at a different address, the replica reports"
+          + " that address")
   void saysWhereItsPodIs() {
     review(without(Configuration.NONE));
     policy.onListed(
@@ -210,7 +224,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("blames no selector before the first answer")
+  @DisplayName(
+      "Before the first reply of the API server, a replica reports that it is waiting, and"
+          + " does not report a wrong selector")
   void waitsForFirstAnswer() {
     String text =
         policy.review(without(Configuration.NONE), false, wallMillis(), now).progress().text();
@@ -218,7 +234,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("names a listed replica that has not found its own pod")
+  @DisplayName(
+      "A replica reports that it is waiting for a listed replica that has not found its own"
+          + " pod yet")
   void namesStartingReplica() {
     listed = "a1 b1";
     reports(
@@ -234,7 +252,8 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("does not join without a list, and warns once of a lookup that fails")
+  @DisplayName(
+      "A replica does not join a cluster while the lookups of its pods fail, and warns only once")
   void waitsForApiServer() {
     failure = Optional.of("the API server refuses");
     runs("b1", Optional.of(member('b')));
@@ -251,7 +270,8 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("gives no grace period while it closes, once its pod is gone from the list")
+  @DisplayName(
+      "A closing leader ends the grace period of its jobs as soon as its pod is no longer listed")
   void closesWithoutPod() {
     listed = "a1";
     policy.leave();
@@ -265,7 +285,7 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("gives its cluster up when its pod is gone from the list")
+  @DisplayName("A leader gives up its cluster and starts again when its pod is no longer listed")
   void leavesWithoutPod() {
     listed = "a1";
     pass(1, time -> leading("a", "", time));
@@ -278,7 +298,8 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("makes three requests a minute as a leader at rest, and one at once for a new pod")
+  @DisplayName(
+      "An idle leader lists the pods three times a minute, and at once when a new pod contacts it")
   void restsAsLeader() {
     listed = "a1 b1 c1";
     pass(65, time -> leading("abc", "bc", time));
@@ -289,7 +310,7 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("makes a request each second as a leader without other members")
+  @DisplayName("A leader without other members lists the pods once a second")
   void doesNotRestAlone() {
     listed = "a1";
     pass(60, time -> leading("a", "", time));
@@ -298,7 +319,9 @@ class PodsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"9, a1, 10", "24, a1, 4", "99, a1, 1", "99, a0, 5"})
-  @DisplayName("makes fewer requests the more pods are listed, but looks soon for its own pod")
+  @DisplayName(
+      "A replica lists the pods less often the more pods there are, but retries sooner"
+          + " while its own pod is missing")
   void slowsDownWithSize(int others, String own, long requests) {
     listed =
         IntStream.range(0, others)
@@ -309,7 +332,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("is not stalled as soon as a late answer includes it")
+  @DisplayName(
+      "A replica whose pod is listed late does not count as stalled at once, but only after"
+          + " a further wait")
   void isNotStalledWhenListedLate() {
     listed = "b1";
     search(20);
@@ -321,7 +346,7 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("ignores the result of a lookup that it has given up")
+  @DisplayName("A replica ignores the late result of a lookup that it has abandoned")
   void ignoresLateResult() {
     NodeStatus outside = without(Configuration.NONE);
     listed = "a1 b1";
@@ -361,7 +386,9 @@ class PodsTest extends PlayedReplicas {
     "abc, bc, 401, 2, '', ''",
     "abc, bc, 503, 30, '', ''"
   })
-  @DisplayName("hands over if its token is refused for two seconds, and another member can lead")
+  @DisplayName(
+      "A leader hands over if the API server refuses its token for two seconds and another"
+          + " member can lead")
   void handsOverWithoutToken(
       String members,
       String answering,
@@ -377,7 +404,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("hands over if its lookups fail, and the list of an applicant omits it")
+  @DisplayName(
+      "A leader hands over if its lookups fail and it is missing from the list of a replica"
+          + " that asks to join")
   void handsOverForApplicant() {
     failure = Optional.of("503");
     reports(
@@ -398,7 +427,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("gives a list that fails slowly more time than twice its deadline")
+  @DisplayName(
+      "After a lookup has failed slowly, a replica waits more than twice as long for the"
+          + " next lookup before it retries")
   void outlastsGrowingDeadline() {
     NodeStatus outside = without(Configuration.NONE);
     Decision unused = policy.review(outside, false, wallMillis(), now);
@@ -413,7 +444,9 @@ class PodsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"abc, a1 b1 c1, 1", "abc, a1 b1 c0 c1, 1", "Abc, a1 b1 c1, 0"})
-  @DisplayName("makes one request for the names of new members as a voter, and none as an observer")
+  @DisplayName(
+      "A voting follower lists the pods once to get the pod names of new members, and an"
+          + " observer does not list them")
   void restsAsFollower(String members, String pods, long requests) {
     listed = pods;
     pass(600, time -> following('b', members));
@@ -422,7 +455,9 @@ class PodsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @DisplayName("backs off to six requests a minute while a bootstrap is blocked, or lookups fail")
+  @DisplayName(
+      "A replica backs off to six lookups of the pods per minute while its bootstrap is"
+          + " blocked or its lookups fail")
   void backsOff(boolean fails) {
     listed = "a1 b1";
     search(1);
@@ -439,7 +474,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("forgets the name of a pod that is no member, and of an address with two pods")
+  @DisplayName(
+      "A replica forgets the name of a pod that is not a member, and keeps no pod name for"
+          + " an address with two pods")
   void knowsNames() {
     listed = "a1 b1 c0 c1 d1";
     search(1);

@@ -31,7 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
-  @DisplayName("bootstraps a cluster with all listed processes, and only after the staleness")
+  @DisplayName(
+      "A replica bootstraps a cluster with all listed processes, and only after the"
+          + " staleness time has passed")
   void bootstraps() {
     listed = "ab";
     reports('b', Report.State.EMPTY, Optional.empty());
@@ -43,7 +45,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("bootstraps by a lookup that begins after the last report")
+  @DisplayName(
+      "A replica bootstraps a cluster only with a lookup that began after every founder had"
+          + " reported being empty")
   void looksUpAgain() {
     listed = "ab";
     reports('b', Report.State.STARTING, Optional.empty());
@@ -65,7 +69,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
     "abc, Waiting for 1 of 3 replicas to start: c. No reply from c (connection refused).",
     "'', the result is empty"
   })
-  @DisplayName("bootstraps none unless it is listed and all answer, and says what it waits for")
+  @DisplayName(
+      "A replica does not bootstrap unless it is listed and all listed replicas reply, and"
+          + " it reports what it is waiting for")
   void waits(String list, String reason) {
     listed = list;
     reports('b', Report.State.EMPTY, Optional.empty());
@@ -77,7 +83,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("waits for its own staleness, although a founder with a shorter one is empty")
+  @DisplayName(
+      "A replica waits for its own staleness time before a bootstrap, even if a founder"
+          + " with a shorter staleness reports being empty")
   void waitsForAll() {
     listed = "ab";
     search(30);
@@ -95,7 +103,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("times a founder itself that reports no uptime")
+  @DisplayName(
+      "If a founder reports no uptime, the proposing replica measures that founder's"
+          + " bootstrap delay itself")
   void timesReleasedFounder() {
     listed = "ab";
     search(30);
@@ -108,7 +118,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("neither proposes nor takes fewer founders than its minimum")
+  @DisplayName(
+      "A replica neither proposes nor accepts a bootstrap with fewer founders than minimumFounders")
   void needsFounders() {
     policy = policy(ReplicaSettings.Source.DNS_NAME, 3);
     listed = "ab";
@@ -128,7 +139,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"DNS_NAME, a, true", "DNS_NAME, ab, false", "FIXED_LIST, a, false"})
-  @DisplayName("warns of a cluster of one from a name")
+  @DisplayName(
+      "A leader warns that its cluster has only one replica if the replica list is a DNS"
+          + " name, but not if the list is fixed")
   void warnsOfClusterOfOne(ReplicaSettings.Source source, String list, boolean warns) {
     policy = policy(source, 1);
     listed = list;
@@ -150,7 +163,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
     "1, 0, aB, 0",
     "-1, 0, aB, -1"
   })
-  @DisplayName("takes the first term from the median of the founders' clocks, and warns")
+  @DisplayName(
+      "A replica derives the first term from the median of the founders' wall clocks, and"
+          + " warns if the clocks differ")
   void takesMedianClock(long ofB, long ofC, String founders, long median) {
     listed = "abc";
     long hourMillis = 3_600_000;
@@ -180,7 +195,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("takes a proposal only when it knows the clocks of two other founders")
+  @DisplayName(
+      "A replica accepts a bootstrap proposal only after it has received the wall-clock"
+          + " times of two other founders")
   void needsClocks() {
     listed = "abc";
     Configuration proposal = cluster("abc").withId(ConfigurationId.FIRST);
@@ -194,7 +211,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("bootstraps with the processes of all partial answers")
+  @DisplayName(
+      "If each lookup returns only some of the addresses, a replica bootstraps with the"
+          + " processes from all of the lookups")
   void bootstrapsFromPartialAnswers() {
     reports('b', Report.State.EMPTY, Optional.empty());
     reports('c', Report.State.EMPTY, Optional.empty());
@@ -209,7 +228,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "is stalled after the bootstrap wait without a leader, and at once by a full cluster")
+      "A replica counts as stalled if it has no leader after the bootstrap delay, and at"
+          + " once if the cluster is full")
   void stalls() {
     listed = "b";
     search(30);
@@ -229,7 +249,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("repeats a proposal that the machine has dropped only after a pause")
+  @DisplayName(
+      "A replica pauses before it repeats a bootstrap proposal that the state machine has dropped")
   void pausesBetweenProposals() {
     listed = "ab";
     reports('b', Report.State.EMPTY, Optional.empty());
@@ -242,7 +263,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("counts an omitted address for the staleness if the answer may be cut off")
+  @DisplayName(
+      "If the lookup results may be truncated, an omitted address still blocks the"
+          + " bootstrap for the staleness time")
   void remembersPartialAnswers() {
     "bcdefgh"
         .chars()
@@ -258,7 +281,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("waits only for the lease once the list has dropped a silent address")
+  @DisplayName(
+      "After a silent address is dropped from the replica list, a replica waits only for"
+          + " the longest lease before it bootstraps")
   void waitsForLeaseOfDroppedAddress() {
     listed = "ab";
     search(20);
@@ -274,7 +299,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("counts that lease from the answer, also if the lookups had long failed before it")
+  @DisplayName(
+      "After failed lookups, the lease wait before a bootstrap counts from the first lookup"
+          + " that omits the silent address")
   void waitsForLeaseAfterOutage() {
     listed = "ab";
     search(20);
@@ -288,7 +315,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("waits for the lease of a leader that had ended before its first answer")
+  @DisplayName(
+      "A replica waits for the longest lease after its first lookup before it bootstraps,"
+          + " because a leader may just have ended")
   void waitsForLeaseAfterFirstAnswer() {
     search(20);
     listed = "a";
@@ -299,7 +328,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("keeps a dropped address whose process answers, and has a cluster")
+  @DisplayName(
+      "An address that was dropped from the replica list still blocks a bootstrap if its"
+          + " process replies and has a cluster")
   void keepsDroppedAddressThatAnswers() {
     reports(
         'b', Report.State.IN_CLUSTER, ORIGIN - 1, Optional.empty(), () -> details(-HOUR, false));
@@ -311,7 +342,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("says how long the bootstrap wait still takes, and how to avoid it")
+  @DisplayName(
+      "A replica reports how much of the bootstrap delay remains, and how to avoid the delay")
   void countsDown() {
     listed = "a";
     review(without(Configuration.NONE));
@@ -324,7 +356,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("asks an unlisted leader that refuses once in an interval, however often it reviews")
+  @DisplayName(
+      "A replica does not flood an unlisted leader that refuses connections with requests,"
+          + " however often the policy is evaluated")
   void doesNotSpin() {
     listed = "ab";
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('z')));
@@ -353,7 +387,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
     "abcdeFGHIJ, bcdefghij, abcdefgh, ''"
   })
   @Tag("thorough")
-  @DisplayName("keeps an odd number of live voters, and does not shrink to a minority by a lookup")
+  @DisplayName(
+      "A leading replica keeps an odd number of live voters, and does not shrink the"
+          + " cluster to a minority because of a lookup")
   void keepsMembers(String members, String answering, String list, String wanted) {
     listed = list;
 
@@ -364,7 +400,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"a, true", "abc, false", "ab, false", "'', false", "x, false"})
-  @DisplayName("starts again only if most voters are gone from a list that names it")
+  @DisplayName(
+      "A replica without a leader starts again only if its list includes the replica itself"
+          + " but omits most of the voters")
   void startsAgain(String list, boolean restarts) {
     listed = list;
 
@@ -374,7 +412,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("does not shrink to a minority by one unlisted member at a time")
+  @DisplayName(
+      "A leading replica does not shrink the cluster to a minority by removing unlisted"
+          + " members one at a time")
   void keepsMajority() {
     listed = "abc";
     pass(30, time -> leading("abcDE", "bcde", time));
@@ -388,7 +428,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("gives up as a first leader that a founder keeps from becoming active")
+  @DisplayName(
+      "The first leader of replicas resigns and starts again if a founder prevents it from"
+          + " becoming active")
   void givesUpFounding() {
     listed = "ab";
     Configuration first =
@@ -414,7 +456,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("closes without a leader once nobody has called for a while")
+  @DisplayName(
+      "A closing replica without a leader finishes closing when no peer has contacted it"
+          + " for a while")
   void leavesAlone() {
     listed = "ab";
     policy.leave();
@@ -424,7 +468,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("does nothing while it follows a leader")
+  @DisplayName("A replica's policy takes no action while the replica follows a leader")
   void isIdle() {
     NodeStatus following = following('b', "abc");
     Decision decision = policy.review(following, false, 0, now);
@@ -434,7 +478,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("closes without being removed, if its leader has a majority without it")
+  @DisplayName(
+      "A closing replica finishes closing without being removed if the leader has a"
+          + " majority without that replica")
   void leavesBusyLeader() {
     listed = "abc";
     reports('b', Report.State.LEAVING, Optional.of(member('b')));
@@ -448,7 +494,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("keeps its vote while it closes, and says why, if its leader has no other majority")
+  @DisplayName(
+      "A closing replica keeps voting, and reports the reason, if the leader has no"
+          + " majority without that replica")
   void staysForBusyLeader() {
     listed = "abc";
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
@@ -462,7 +510,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("gives no grace period as a leader that yields to another cluster")
+  @DisplayName(
+      "A leader that gives up its cluster for another cluster ends the grace period of its"
+          + " jobs at once")
   void yieldsWithoutGrace() {
     listed = "ab";
     pass(20, time -> leading("a", "", time));
@@ -480,7 +530,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("does not wait for silent members to start, because they have")
+  @DisplayName(
+      "A replica whose fellow members are silent reports that it is waiting for them to"
+          + " reply, not for them to start")
   void waitsForFrozenVoters() {
     listed = "abc";
 

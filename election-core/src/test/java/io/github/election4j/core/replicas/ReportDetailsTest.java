@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The details of a report")
+@DisplayName("The details in a replica's report")
 class ReportDetailsTest {
 
   @ParameterizedTest
@@ -26,7 +26,8 @@ class ReportDetailsTest {
     "9000.80.3.77.6f1c-0a.more.fields, 6f1c-0a"
   })
   @DisplayName(
-      "are read as the package comment says, also with fields and flags of a later release")
+      "The details in a replica's report are decoded in the documented format, even with"
+          + " fields and flags from a later release")
   void areRead(String text, String podUid) {
     ReportDetails details =
         new ReportDetails(
@@ -39,7 +40,9 @@ class ReportDetailsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a", "1.2", "1.-2.0.0", "9999999999999.0.0.0"})
-  @DisplayName("are absent if the text is another")
+  @DisplayName(
+      "Decoding the details in a replica's report returns an empty result if the string is"
+          + " malformed")
   void areAbsent(String text) {
     assertEquals(Optional.empty(), ReportDetails.decode(new LeaderHint(1, text)));
   }

@@ -34,7 +34,7 @@ class WaitsPageTest {
           defaults.settings(), StartOptions.DEFAULTS.withStretchUpTo(defaults.stretchUpTo()));
 
   @Test
-  @DisplayName("has the default waits before a bootstrap")
+  @DisplayName("The manual's table of waits lists the actual default waits before a bootstrap")
   void bootstrap() throws IOException {
     Times current = replica(Duration.ZERO);
     Times stale = replica(ReplicaList.of(List::of).staleness());
@@ -46,7 +46,7 @@ class WaitsPageTest {
   }
 
   @Test
-  @DisplayName("has the default waits of a close")
+  @DisplayName("The manual's table of waits lists the actual default waits during a close")
   void close() throws IOException {
     long leaveNanos = machine.longestFailoverNanos();
     long closeNanos = defaults.settings().handOver().closeTimeout().toNanos();

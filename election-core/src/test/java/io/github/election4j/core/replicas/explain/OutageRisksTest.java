@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("The risk of one failure domain")
+@DisplayName("The risk that most voters are in one failure domain")
 class OutageRisksTest {
 
   @ParameterizedTest
@@ -36,7 +36,9 @@ class OutageRisksTest {
     "111, 123, false, none",
     "112, 123, true, none"
   })
-  @DisplayName("counts both nodes and ranges of addresses, or else the zones that are named")
+  @DisplayName(
+      "A majority of voters on one node or in one address range is reported as a risk, but"
+          + " only zones count if zones are configured")
   void countsBoth(String subnets, String zones, boolean named, String expected) {
     List<ConfigurationMember> voters = new ArrayList<>();
     for (int index = 0; index < 3; index++) {

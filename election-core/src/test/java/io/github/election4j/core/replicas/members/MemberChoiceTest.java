@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * wait                 lets the members settle, and chooses
  * </pre>
  */
-@DisplayName("The choice of members")
+@DisplayName("The leader's choice of members and voters")
 class MemberChoiceTest {
 
   private static final Path SCRIPTS = Path.of("src", "test", "resources", "member-choice");
@@ -63,7 +63,8 @@ class MemberChoiceTest {
 
   @ParameterizedTest
   @MethodSource("scripts")
-  @DisplayName("has the results of the script")
+  @DisplayName(
+      "The leader's choice of members and voters matches the results recorded in each script")
   void follows(Path script) throws IOException {
     List<String> lines = new ArrayList<>();
     for (String line : Files.readAllLines(script)) {

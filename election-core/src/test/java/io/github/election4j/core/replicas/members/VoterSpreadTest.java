@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Design, section 8 rule 2. */
-@DisplayName("The voters of replicas")
+@DisplayName("The distribution of the voters among replicas")
 class VoterSpreadTest {
 
   private static List<VoterChoice.Candidate> founders(List<String> addresses) {
@@ -42,7 +42,9 @@ class VoterSpreadTest {
 
   @ParameterizedTest
   @MethodSource("forms")
-  @DisplayName("are at most two on each of three nodes, whatever the nodes and addresses")
+  @DisplayName(
+      "Five voters are spread over three nodes with at most two on each node, for every"
+          + " address format")
   void areSpread(String form) {
     assertSpread(form, 4);
   }
@@ -50,7 +52,9 @@ class VoterSpreadTest {
   @ParameterizedTest
   @MethodSource("forms")
   @Tag("thorough")
-  @DisplayName("are at most two on each of three nodes in many more random clusters")
+  @DisplayName(
+      "Five voters are spread over three nodes with at most two on each node, in 50 random"
+          + " clusters per address format")
   void areSpreadInManyClusters(String form) {
     assertSpread(form, 50);
   }
@@ -75,7 +79,8 @@ class VoterSpreadTest {
   }
 
   @Test
-  @DisplayName("are the first ones where the addresses say nothing")
+  @DisplayName(
+      "The first replicas become the voters if their addresses do not indicate different locations")
   void areFirst() {
     List<VoterChoice.Candidate> all =
         founders(List.of("127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3", "127.0.0.1:4"));
@@ -84,7 +89,9 @@ class VoterSpreadTest {
   }
 
   @Test
-  @DisplayName("are further apart in two zones than in any two ranges of addresses")
+  @DisplayName(
+      "Two replicas in different zones count as further apart than two replicas in"
+          + " different address ranges of one zone")
   void zonesComeFirst() {
     Location one = Location.of("10.0.0.1:7400", 1);
     assertTrue(
@@ -93,7 +100,9 @@ class VoterSpreadTest {
   }
 
   @Test
-  @DisplayName("are at most two in each of three subnets, although each pod has a node of its own")
+  @DisplayName(
+      "Five voters are spread over three subnets with at most two in each subnet, even if"
+          + " each pod is on its own node")
   void nodesHideNoSubnet() {
     List<VoterChoice.Candidate> pods = new ArrayList<>();
     for (int node = 0; node < 9; node++) {
@@ -121,7 +130,7 @@ class VoterSpreadTest {
         "999.1.1.1:1",
         "http://a:1/b"
       })
-  @DisplayName("have a location at any address")
+  @DisplayName("A location can be derived from any address, even a malformed address")
   void haveLocations(String address) {
     assertTrue(Location.of(address, 0).range().size() > 1);
   }
