@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * arrival: design, section 5 rule 12. {@code -Dbootstrap.runs} is how many runs are drawn at
  * random, and lets four founders be given lists in all ways.
  */
-@DisplayName("Of founders that were given other lists")
+@DisplayName("Founders that were given different member lists")
 class BootstrapTest {
 
   private static final int DEFAULT_RUNS = 30;
@@ -31,7 +31,9 @@ class BootstrapTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("two or three never lead twice, whatever the lists and the order")
+  @DisplayName(
+      "Two or three founders with different member lists never have two active leaders, for"
+          + " all lists and start orders")
   void twoOrThree() {
     for (int founders = 2; founders <= 3; founders++) {
       for (long split = 0; split < BootstrapPlan.splits(founders); split++) {
@@ -45,7 +47,9 @@ class BootstrapTest {
   @Test
   @Tag("thorough")
   @LongSearch
-  @DisplayName("four or five never lead twice, with lists and gaps drawn at random")
+  @DisplayName(
+      "Four or five founders with random member lists and random start times never have two"
+          + " active leaders")
   void fourOrFive() {
     SplittableRandom random = new SplittableRandom(4);
     for (long run = 0; run < RUNS; run++) {
@@ -58,7 +62,9 @@ class BootstrapTest {
 
   @Test
   @LongSearch
-  @DisplayName("four never lead twice, whatever the lists; all of them with -Dbootstrap.every=1")
+  @DisplayName(
+      "Four founders with different member lists never have two active leaders"
+          + " (-Dbootstrap.every=1 tries all lists)")
   void four() {
     SplittableRandom random = new SplittableRandom(4);
     for (long split = 0; split < BootstrapPlan.splits(4); split += EVERY) {
@@ -67,7 +73,9 @@ class BootstrapTest {
   }
 
   @Test
-  @DisplayName("one that starts late hears a leader whose other heartbeats are repeated")
+  @DisplayName(
+      "A founder that starts late is contacted by the leader, even while the leader's"
+          + " heartbeats to other members are repeated")
   void lateFounderWhileHeartbeatsAreRepeated() {
     assertEquals(Optional.empty(), new BootstrapRun(BootstrapPlan.random(492)).violation());
     assertEquals(Optional.empty(), new BootstrapRun(BootstrapPlan.random(1067)).violation());
@@ -75,7 +83,9 @@ class BootstrapTest {
 
   @Test
   @LongSearch
-  @DisplayName("any number never leads twice, where several have the same list")
+  @DisplayName(
+      "Founders never have two active leaders when several of them share a member list,"
+          + " unless the two groups cannot reach each other")
   void anyNumber() {
     long beyondReach = 0;
     for (long seed = 1; seed <= RUNS; seed++) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * Founders that find one another: design, section 5 rule 16. {@code -Dgathering.runs} is how many
  * runs are drawn at random, and {@code -Dgathering.every=1} lets four see one another in all ways.
  */
-@DisplayName("Of processes that find one another")
+@DisplayName("Processes that discover each other")
 @LongSearch
 class GatheringTest {
 
@@ -25,7 +25,9 @@ class GatheringTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("three of four bootstrap one cluster, whoever sees whom first and in whatever order")
+  @DisplayName(
+      "Of four processes that discover each other, three bootstrap a single cluster,"
+          + " regardless of the order of discovery")
   void four() {
     SplittableRandom random = new SplittableRandom(4);
     for (int way = 0; way < GatheringPlan.ways(); way += EVERY) {
@@ -34,7 +36,9 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("the expected number bootstraps one cluster, whatever is lost and whoever crashes")
+  @DisplayName(
+      "Processes that discover each other bootstrap a single cluster, despite lost messages"
+          + " and crashes")
   void anyNumber() {
     for (long seed = 1; seed <= RUNS; seed++) {
       new GatheringRun(GatheringPlan.random(seed)).run();

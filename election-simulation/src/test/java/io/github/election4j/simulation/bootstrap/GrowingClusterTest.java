@@ -21,13 +21,17 @@ class GrowingClusterTest {
   private static final long RUNS = Long.getLong("growing.runs", 4);
 
   @Test
-  @DisplayName("stays the only one, whichever processes start empty")
+  @DisplayName(
+      "After a cluster has grown, processes that start with empty state directories do not"
+          + " form a second cluster")
   void emptyStarts() {
     requireNoViolation(EmptyStartRun::new);
   }
 
   @Test
-  @DisplayName("forgets a lost leader, and elects the only eligible member of a connected quorum")
+  @DisplayName(
+      "After a membership change, a surviving quorum forgets its lost leader and elects its"
+          + " only eligible member")
   void survivors() {
     requireNoViolation(SurvivorsRun::new);
   }

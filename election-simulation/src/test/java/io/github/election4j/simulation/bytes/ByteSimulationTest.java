@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@DisplayName("The real driver, connections and group commit, in virtual time,")
+@DisplayName("The byte-level simulation of the real driver, connections and group commit")
 @Isolated("LoggedBugs watches the logs of the whole JVM")
 class ByteSimulationTest {
 
@@ -38,7 +38,7 @@ class ByteSimulationTest {
    */
   @Test
   @LongSearch
-  @DisplayName("keep every invariant under faults")
+  @DisplayName("The byte-level simulation violates no invariant under random faults")
   void keepInvariants() {
     Long seed = Long.getLong("simulation.seed");
     Long seconds = Long.getLong("simulation.seconds");
@@ -54,7 +54,7 @@ class ByteSimulationTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("keep them in many more seeds")
+  @DisplayName("The byte-level simulation violates no invariant with 126 further seeds")
   void keepInvariantsInManySeeds() {
     requireNoViolation(runner -> runner.replay(1 + QUICK_SEEDS, THOROUGH_SEEDS, outcome -> {}));
   }
@@ -62,7 +62,8 @@ class ByteSimulationTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "stretch and shrink their times again and again, refuse promises, and keep fixed times")
+      "The seeds of the byte-level simulation cover repeated stretching and shrinking,"
+          + " refused promises, and fixed timeouts")
   void reachStretchedStates() {
     Set<Stretches.Kind> rare = EnumSet.allOf(Stretches.Kind.class);
     boolean anyFixed = false;
@@ -81,13 +82,17 @@ class ByteSimulationTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("keep them as replicas on a simulated platform")
+  @DisplayName(
+      "The byte-level simulation violates no invariant when the members are replicas on a"
+          + " simulated platform")
   void keepInvariantsAsReplicas() {
     requireNoViolation(runner -> runner.replay(-REPLICA_SEEDS, REPLICA_SEEDS, outcome -> {}));
   }
 
   @Test
-  @DisplayName("keep them over the adapter for bytes, on a medium that mixes up replies")
+  @DisplayName(
+      "The byte-level simulation violates no invariant with the byte transport adapter, on"
+          + " a network that mixes up replies")
   void keepInvariantsOverAdapter() {
     for (long index = 0; index < Long.getLong("adapter.runs", 2); index++) {
       long seed = ByteSimulation.FIRST_DATAGRAM_SEED + 4 * index;
@@ -97,7 +102,9 @@ class ByteSimulationTest {
   }
 
   @Test
-  @DisplayName("have two leaders as replicas if the list hides the other side of a partition")
+  @DisplayName(
+      "The byte-level simulation detects two active leaders if the replica list omits the"
+          + " other side of a partition")
   void overlapIfListLies() {
     assertTrue(
         LongStream.rangeClosed(1, 10)

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@DisplayName("A seed gives the same trace in another JVM")
+@DisplayName("The determinism of the byte-level simulation")
 @Isolated("LoggedBugs watches the logs of the whole JVM")
 class DeterminismTest {
 
@@ -27,7 +27,8 @@ class DeterminismTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("for enough seeds to meet every kind of fault")
+  @DisplayName(
+      "Each of 60 seeds of the byte-level simulation produces the same trace in another JVM")
   void manySeeds(@TempDir Path directory) throws Exception {
     compare(60, directory);
   }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.function.Executable;
 /**
  * {@code PlantedFaultsTest} sees most checks fire; the others are shown a history that is wrong.
  */
-@DisplayName("The checker")
+@DisplayName("The invariant checker")
 class InvariantsFireTest {
 
   private static final int A = 0;
@@ -71,7 +71,7 @@ class InvariantsFireTest {
   }
 
   @Test
-  @DisplayName("has no check that neither a fault in the machine nor a test here makes fire")
+  @DisplayName("Every invariant check is triggered by a planted fault or by a test of the checker")
   void allFire() throws IOException {
     Set<Invariant> silent = EnumSet.allOf(Invariant.class);
     silent.removeAll(MutantTable.broken());
@@ -82,7 +82,7 @@ class InvariantsFireTest {
   }
 
   @Test
-  @DisplayName("sees two leaders of one term")
+  @DisplayName("The invariant checker detects two leaders in the same term")
   void seesTwoLeaders() {
     TermLeaders leaders = new TermLeaders(roster);
     leaders.leads(1, A);
@@ -92,7 +92,8 @@ class InvariantsFireTest {
   }
 
   @Test
-  @DisplayName("sees a second vote in a term")
+  @DisplayName(
+      "The invariant checker detects a member that votes for two candidates in the same term")
   void seesSecondVote() {
     VoteHistory votes = new VoteHistory(roster);
     votes.voted(A, 1, "b");
@@ -102,7 +103,9 @@ class InvariantsFireTest {
   }
 
   @Test
-  @DisplayName("sees a configuration that goes back, and one of another term than its leader's")
+  @DisplayName(
+      "The invariant checker detects a return to an older configuration, and a leader whose"
+          + " configuration is from another term")
   void seesOldConfiguration() {
     NodeProgress progress = new NodeProgress("a");
     progress.shows(2, new ConfigurationId(2, 1));
@@ -117,7 +120,7 @@ class InvariantsFireTest {
   }
 
   @Test
-  @DisplayName("sees a lease that had run out and is valid again")
+  @DisplayName("The invariant checker detects an expired lease that becomes valid again")
   void seesResumedLease() {
     LeaseContinuity continuity = new LeaseContinuity("a");
     continuity.shows(1, new Lease(true, 0, 100), 0);
@@ -128,7 +131,9 @@ class InvariantsFireTest {
   }
 
   @Test
-  @DisplayName("sees a leader that is active within the lease of a crashed one")
+  @DisplayName(
+      "The invariant checker detects a leader that is active before the lease of a crashed"
+          + " leader has expired")
   void seesIgnoredLeaseEnd() {
     List<NodeClock> clocks =
         Collections.nCopies(roster.size(), new NodeClock(0, NodeClock.TRUE_RATE));
@@ -146,7 +151,8 @@ class InvariantsFireTest {
 
   @Test
   @DisplayName(
-      "sees a second change of voters while the lease rests on a promise from before the first")
+      "The invariant checker detects a second change of voters while the lease depends on a"
+          + " promise from before the first change")
   void seesChangeUnderLongLease() {
     LeaseLedger ledger = new LeaseLedger(roster, A, SETTINGS);
     ledger.promised(1, B, 0, 400);
@@ -158,7 +164,8 @@ class InvariantsFireTest {
   }
 
   @Test
-  @DisplayName("sees a voter that stores a shorter promise than it owes")
+  @DisplayName(
+      "The invariant checker detects a voter that stores a shorter promise than it has given")
   void seesForgottenPromise() {
     PromiseBook book = new PromiseBook(roster, A);
     book.promised(new PromiseBook.Holder(B, 1), 1, 0, 100);
@@ -167,7 +174,8 @@ class InvariantsFireTest {
   }
 
   @Test
-  @DisplayName("sees a flood of messages")
+  @DisplayName(
+      "The invariant checker detects a node that sends more messages than the limit allows")
   void seesFlood() {
     MessageBound bound = new MessageBound("a", 100, 2);
     for (int stretch = 0; stretch < 3; stretch++) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** An exploration that finds nothing may be blind: faults are put into the machine. */
 @Tag("thorough")
 @Tag("planted")
-@DisplayName("A fault put into the machine is found by exploration:")
+@DisplayName("Planted faults in the exploration of states")
 @Timeout(value = 3, unit = TimeUnit.HOURS)
 class ExplorationFaultsTest {
 
@@ -43,7 +43,9 @@ class ExplorationFaultsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("numberedFaults")
-  @DisplayName("one who")
+  @DisplayName(
+      "Exploring the states of a small cluster finds each fault that is planted in the"
+          + " state machine")
   void isFound(String fault, Invariant broken, int row, @TempDir Path directory) throws Exception {
     MutantLoader loader = new MutantLoader(directory, Mutant.called(fault));
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dexploration.states=N} sets how many distinct states each search meets at most. Those of
  * replicas meet a tenth.
  */
-@DisplayName("In every state of a small cluster that can be reached")
+@DisplayName("The exploration of the reachable states of a small cluster")
 @LongSearch
 class ExplorationTest {
 
@@ -39,20 +39,24 @@ class ExplorationTest {
   private static final Opening ELECTED = Opening.elected(Plans.A, Plans.B, Plans.C);
 
   @Test
-  @DisplayName("three nodes elect one leader a term, whatever is lost, repeated, late or crashes")
+  @DisplayName(
+      "Three nodes elect at most one leader per term in every explored state, despite"
+          + " crashes and lost, duplicated or late messages")
   void elections() {
     explore(Plans.threeNodes(new Bounds(THREE_TERMS, 6, new Faults(2, 2, 2))));
   }
 
   @Test
   @Tag("thorough")
-  @DisplayName("two nodes and a witness do too")
+  @DisplayName(
+      "Two nodes and a witness elect at most one leader per term in every explored state,"
+          + " despite crashes and message faults")
   void electionsWithWitness() {
     explore(Plans.twoNodesAndWitness(new Bounds(THREE_TERMS, 6, new Faults(2, 2, 2))));
   }
 
   @Test
-  @DisplayName("three nodes have no state of their first term left to see, and none is wrong")
+  @DisplayName("An exhaustive exploration of the first term of three nodes finds no violation")
   void firstTerm() {
     Bounds bounds = new Bounds(new NodeBounds(1, 2, 1), 4, Faults.NONE);
     exhaust(Plans.threeNodes(bounds).withPromptDisks());
@@ -60,7 +64,9 @@ class ExplorationTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("nor of the first term of two nodes, whenever their disks answer")
+  @DisplayName(
+      "An exhaustive exploration of the first term of two nodes finds no violation,"
+          + " whenever their disk writes complete")
   void firstTermWithSlowDisks() {
     exhaust(Plans.twoNodes(new Bounds(new NodeBounds(1, 2, 1), 2, Faults.NONE)));
   }
@@ -71,45 +77,57 @@ class ExplorationTest {
   }
 
   @Test
-  @DisplayName("a leader that hands over leaves one leader a term")
+  @DisplayName("Each term has at most one leader in every explored state of a hand-over")
   void handOvers() {
     explore(Plans.handOvers(new Bounds(THREE_TERMS, 6, new Faults(1, 1, 1))));
   }
 
   @Test
-  @DisplayName("one node is active at any instant, with clocks at the bounds of their drift")
+  @DisplayName(
+      "At most one leader is active in every explored state, even with clocks at the limits"
+          + " of the allowed drift")
   void leases() {
     explore(Plans.leases(new Bounds(TWO_TERMS, 6, new Faults(1, 1, 1))));
   }
 
   @Test
   @Tag("thorough")
-  @DisplayName("one node is active at any instant, though leaders release their leases")
+  @DisplayName(
+      "At most one leader is active in every explored state, even when leaders release"
+          + " their leases")
   void releases() {
     explore(Plans.releases(new Bounds(TWO_TERMS, 6, new Faults(1, 1, 1))));
   }
 
   @Test
-  @DisplayName("a node that is not eligible is no candidate, is passed by, and costs no safety")
+  @DisplayName(
+      "In every explored state, an ineligible node does not campaign, is skipped by"
+          + " hand-overs, and violates no invariant")
   void eligibility() {
     explore(Plans.eligibility(new Bounds(THREE_TERMS, 6, new Faults(1, 1, 1))));
     explore(Plans.leasesAndEligibility(new Bounds(TWO_TERMS, 6, new Faults(0, 1, 1))));
   }
 
   @Test
-  @DisplayName("a leader that takes members in and lets them go leaves no two that can elect apart")
+  @DisplayName(
+      "In every explored state, adding and removing members never leaves two disjoint"
+          + " quorums that can both elect a leader")
   void members() {
     explore(Plans.members(new Bounds(new NodeBounds(3, 8, 6), 6, new Faults(0, 1, 1))));
   }
 
   @Test
-  @DisplayName("one node is active at any instant, though its voters change under its lease")
+  @DisplayName(
+      "At most one leader is active in every explored state, even when the voters change"
+          + " during a lease")
   void leasesAndMembers() {
     explore(Plans.leasesAndMembers(new Bounds(new NodeBounds(2, 8, 5), 5, new Faults(0, 1, 1))));
   }
 
   @Test
-  @DisplayName("one node is active at any instant, while promises stretch and shrink")
+  @DisplayName(
+      "At most one leader is active in every explored state, even while promises stretch"
+          + " and shrink")
   void stretchedLeases() {
     ExplorationPlan plan = Plans.leases(new Bounds(STRETCHED, 6, new Faults(0, 1, 1))).stretching();
     explore(plan);
@@ -117,7 +135,9 @@ class ExplorationTest {
   }
 
   @Test
-  @DisplayName("one node is active at any instant, though one with fixed times refuses promises")
+  @DisplayName(
+      "At most one leader is active in every explored state, even when a node with fixed"
+          + " timeouts refuses long promises")
   void refusedPromises() {
     ExplorationPlan plan =
         Plans.leases(new Bounds(STRETCHED, 6, new Faults(0, 1, 1))).stretching(Plans.B);
@@ -126,14 +146,18 @@ class ExplorationTest {
   }
 
   @Test
-  @DisplayName("one node is active at any instant, though its voters change under a long lease")
+  @DisplayName(
+      "At most one leader is active in every explored state, even when the voters change"
+          + " during a stretched lease")
   void stretchedLeasesAndMembers() {
     Bounds bounds = new Bounds(new NodeBounds(2, 14, 5), 5, new Faults(0, 1, 1));
     explore(Plans.leasesAndMembers(bounds).stretching(Plans.C).from(ELECTED.withLongPromises()));
   }
 
   @Test
-  @DisplayName("of two proposals that share a replica, only one gets an active leader")
+  @DisplayName(
+      "If two bootstrap proposals share a replica, at most one proposal gets an active"
+          + " leader in every explored state")
   void competingProposals() {
     ExplorationPlan plan =
         Plans.competingProposals(new Bounds(new NodeBounds(2, 5, 2), 2, Faults.NONE));
@@ -142,14 +166,18 @@ class ExplorationTest {
   }
 
   @Test
-  @DisplayName("a replica that starts again is not taken for the founder that it was")
+  @DisplayName(
+      "In every explored state, a founding replica that starts again is not mistaken for"
+          + " its former identity")
   void restartingFounders() {
     Bounds bounds = new Bounds(new NodeBounds(2, 5, 2), 2, new Faults(0, 0, 1));
     explore(Plans.restartingFounders(bounds), REPLICA_STATES);
   }
 
   @Test
-  @DisplayName("a caretaker is never active, and costs no safety by its changes and its hand-over")
+  @DisplayName(
+      "In every explored state, a caretaker is never active, and its membership changes and"
+          + " hand-over violate no invariant")
   void caretakers() {
     ExplorationPlan plan = Plans.caretakers(new Bounds(new NodeBounds(2, 6, 3), 2, Faults.NONE));
     explore(plan, REPLICA_STATES);
@@ -158,7 +186,9 @@ class ExplorationTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("nor does an active replica that becomes ineligible, whichever successors refuse")
+  @DisplayName(
+      "In every explored state, a leading replica that becomes ineligible violates no"
+          + " invariant, whichever successors refuse")
   void ineligibleReplicas() {
     Bounds bounds = new Bounds(new NodeBounds(2, 6, 2), 4, new Faults(0, 1, 0));
     explore(Plans.ineligibleReplicas(bounds), REPLICA_STATES);

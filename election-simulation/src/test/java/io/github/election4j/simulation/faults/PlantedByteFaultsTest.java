@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("A fault planted in the real code")
+@DisplayName("Planted faults in the byte-level simulation")
 @Tag("thorough")
 @Tag("planted")
 @Isolated("LoggedBugs watches the logs of the whole JVM")
@@ -57,7 +57,7 @@ class PlantedByteFaultsTest {
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("selected")
-  @DisplayName("is found by the byte-level simulation")
+  @DisplayName("The byte-level simulation finds each fault that is planted in the real code")
   void isFound(Mutant mutant, @TempDir Path directory) throws Exception {
     assertTrue(
         hunt.finds(mutant, directory),
@@ -66,7 +66,9 @@ class PlantedByteFaultsTest {
 
   /** Design, section 4 rule 16, Repetition: an end that is never announced costs no promise. */
   @Test
-  @DisplayName("makes no two members active if it only keeps the ends of repetitions off the wire")
+  @DisplayName(
+      "A planted fault that only suppresses the message that ends a heartbeat repetition"
+          + " never causes two active leaders")
   void silenceIsNoConsent(@TempDir Path directory) throws Exception {
     for (Mutant mutant : Mutant.harmless()) {
       LongFunction<SeedOutcome> changed = plant(mutant, directory);

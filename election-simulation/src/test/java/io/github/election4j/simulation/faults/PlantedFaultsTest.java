@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A simulation that finds nothing may be blind: faults are put into the machine and the driver, and
  * each must be found. {@code -Dgolden.update} writes the table of them again.
  */
-@DisplayName("A planted fault")
+@DisplayName("Planted faults in the simulations")
 class PlantedFaultsTest {
 
   private static final int FEWEST_FAULTS = 140;
@@ -57,7 +57,7 @@ class PlantedFaultsTest {
   @Tag("thorough")
   @Tag("planted")
   @Timeout(value = 3, unit = TimeUnit.HOURS)
-  @DisplayName("is found by the simulation")
+  @DisplayName("The simulation finds each fault that is planted in the real code")
   void isFound(Mutant mutant, @TempDir Path directory) throws Exception {
     assertTrue(
         hunt.finds(mutant, directory),
@@ -66,7 +66,7 @@ class PlantedFaultsTest {
   }
 
   @Test
-  @DisplayName("has no recorded seed beyond the limit of the search")
+  @DisplayName("The recorded seed that finds each planted fault is within the limit of the search")
   void hasSeedWithinLimit() throws IOException {
     long faults =
         FaultHunt.seeded().stream().filter(mutant -> mutant.ground() != Ground.BYTES).count();
@@ -79,7 +79,7 @@ class PlantedFaultsTest {
   }
 
   @Test
-  @DisplayName("is a change of what the source says now")
+  @DisplayName("Every planted fault still applies to the current source code")
   void isUpToDate() throws Exception {
     for (List<Mutant> table : List.of(Mutant.all(), Mutant.harmless())) {
       for (Mutant mutant : table) {
@@ -89,7 +89,9 @@ class PlantedFaultsTest {
   }
 
   @Test
-  @DisplayName("is matched whatever the white space, and refused if what it changes is not there")
+  @DisplayName(
+      "The edit that plants a fault matches regardless of white space, and throws if the"
+          + " code to replace is missing")
   void isMatchedInAnyFormat() {
     Edit edit = new Edit("X", "if (a) { b", "if ($) { c");
 

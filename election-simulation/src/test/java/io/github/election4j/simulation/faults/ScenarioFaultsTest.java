@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Faults that random runs find too rarely for a search of bounded length. */
-@DisplayName("A rare fault put into the machine")
+@DisplayName("Planted faults that random runs rarely find")
 @Tag("thorough")
 @Tag("planted")
 @Timeout(value = 3, unit = TimeUnit.HOURS)
@@ -59,7 +59,9 @@ class ScenarioFaultsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("faults")
-  @DisplayName("shows in a scenario that the real machine passes")
+  @DisplayName(
+      "Each rare planted fault causes its symptom in a scripted scenario that the"
+          + " unmodified state machine passes")
   void isFound(String fault, @TempDir Path directory) throws Exception {
     Scenario scenario = SCENARIOS.get(fault);
     assertNotNull(scenario, "the fault has no scenario; add one to SCENARIOS");

@@ -18,14 +18,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A fault that needs two real threads, so that no simulation can find it. */
-@DisplayName("A run that reads the lease before it registers")
+@DisplayName("Planted faults that need two real threads")
 @Tag("thorough")
 @Tag("planted")
 @Timeout(value = 3, unit = TimeUnit.HOURS)
 class ThreadFaultsTest {
 
   @Test
-  @DisplayName("is found by the race against hand-overs")
+  @DisplayName(
+      "The race between runs and hand-overs finds the planted fault in which a run reads"
+          + " the lease before it registers")
   void isFound(@TempDir Path directory) throws Exception {
     @SuppressWarnings("unchecked") // The copy of HandOverRace shares Optional with this class.
     IntFunction<Optional<String>> race =

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * module-info-docs/reference/threat-model.md}. {@code -Dhostile.seed=N} runs one seed alone, {@code
  * -Dhostile.runs} sets how many there are of each.
  */
-@DisplayName("Somebody who sends any message at any time")
+@DisplayName("An attacker that sends arbitrary messages")
 @LongSearch
 class HostileMemberTest {
 
@@ -24,19 +24,25 @@ class HostileMemberTest {
 
   @ParameterizedTest(name = "{0}")
   @EnumSource
-  @DisplayName("fails no member, and does no harm that outlasts it")
+  @DisplayName(
+      "An attacker that sends arbitrary messages makes no member fail, and causes no harm"
+          + " that lasts after the attack")
   void noLastingHarm(Intruder intruder) {
     Attack.runAll(RUNS, seed -> new HostileRun(intruder, seed));
   }
 
   @Test
-  @DisplayName("keeps no dead leader alive, and deposes no living one, by what was sent before")
+  @DisplayName(
+      "An attacker that replays old messages can neither keep a dead leader alive nor"
+          + " depose a live leader")
   void sentAgain() {
     Attack.runAll(RUNS, seed -> new ReplayRun(seed));
   }
 
   @Test
-  @DisplayName("deposes nobody, and is not active beside another, as a second process of an id")
+  @DisplayName(
+      "A second process with a member's id deposes no leader, and is never active at the"
+          + " same time as another leader")
   void secondProcess() {
     Attack.runAll(4 * RUNS, seed -> new TwinRun(seed));
   }

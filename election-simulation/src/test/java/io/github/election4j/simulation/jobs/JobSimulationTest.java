@@ -35,7 +35,9 @@ class JobSimulationTest {
 
   @Test
   @LongSearch
-  @DisplayName("keep their rules through hand-overs, failovers and settings of the clock")
+  @DisplayName(
+      "Scheduled jobs keep their guarantees through simulated hand-overs, failovers and"
+          + " clock changes")
   void keepRules() {
     long seconds = Long.getLong("jobs.seconds", 0);
     long first =
@@ -61,7 +63,9 @@ class JobSimulationTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("have a digest that the seed determines")
+  @DisplayName(
+      "The job simulation produces the same digest for the same seed, and a different"
+          + " digest for a different seed")
   void digest() {
     long first = new JobStory(1).runForDigest();
 
@@ -70,7 +74,9 @@ class JobSimulationTest {
   }
 
   @Test
-  @DisplayName("are excused only in the cases that the manual lists")
+  @DisplayName(
+      "The job simulation tolerates a lost or repeated tick only in the cases that the"
+          + " manual lists")
   void excusesAreInManual() throws IOException {
     String page = Files.readString(Path.of("../module-info-docs/reference/jobs.md"));
     String section = page.split("## When a tick can be lost or repeated")[1].split("\n## ")[0];

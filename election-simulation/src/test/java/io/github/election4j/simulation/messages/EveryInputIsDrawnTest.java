@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A simulation proves nothing about what it never tries. */
-@DisplayName("The default simulation draws")
+@DisplayName("The coverage of the default simulation")
 @Tag("thorough")
 class EveryInputIsDrawnTest {
 
@@ -78,7 +78,9 @@ class EveryInputIsDrawnTest {
   }
 
   @Test
-  @DisplayName("every input, effect, request and reply that there is, and every kind of fault")
+  @DisplayName(
+      "The default simulation generates every kind of input, effect, request, reply and"
+          + " fault, except for a list of known omissions")
   void everything() {
     Set<FaultKind> faults = new TreeSet<>();
     for (long seed = 1; seed <= SEEDS && !undrawn(faults).equals(DRAWN_ELSEWHERE); seed++) {
@@ -107,7 +109,9 @@ class EveryInputIsDrawnTest {
   }
 
   @Test
-  @DisplayName("members that differ in each setting, from the start and after a restart")
+  @DisplayName(
+      "The default simulation generates members that differ in each setting, both from each"
+          + " other and after a restart")
   void unlikeMembers() {
     Set<Integer> amongMembers = new TreeSet<>();
     Set<Integer> acrossRestart = new TreeSet<>();
@@ -122,7 +126,9 @@ class EveryInputIsDrawnTest {
   }
 
   @Test
-  @DisplayName("times that stretch and shrink again and again, refused promises, and fixed times")
+  @DisplayName(
+      "The default simulation covers repeated stretching and shrinking, refused promises,"
+          + " and fixed timeouts")
   void stretching() {
     Set<Stretches.Kind> rare = EnumSet.allOf(Stretches.Kind.class);
     boolean anyFixed = false;

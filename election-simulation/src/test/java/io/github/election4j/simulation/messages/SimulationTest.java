@@ -29,7 +29,9 @@ class SimulationTest {
 
   @Test
   @LongSearch
-  @DisplayName("breaks no invariant under any faults, and has a leader soon after they stop")
+  @DisplayName(
+      "A simulated cluster violates no invariant under random faults, and has a leader soon"
+          + " after the faults stop")
   void breaksNoInvariant() {
     Campaigns campaigns = new Campaigns();
     String chosen = System.getProperty("simulation.seed", "");
@@ -49,7 +51,8 @@ class SimulationTest {
 
   @Test
   @DisplayName(
-      "renews no lease by the old quorum when its leader pauses within a change of members")
+      "A simulated leader that pauses during a membership change does not renew its lease"
+          + " with the old quorum")
   void pausedWithinChange() {
     RunId run = RunId.parse("1798228634862070::PAUSE_IN_STEP+GROW_OR_SHRINK");
     Campaigns campaigns = new Campaigns();
@@ -58,7 +61,7 @@ class SimulationTest {
   }
 
   @Test
-  @DisplayName("does the same again, given the same id")
+  @DisplayName("A simulation produces the same result when it is run again with the same seed")
   void isRepeatable() {
     long seeds = Math.min(MAX_REPEATED_RUNS, Long.getLong("simulation.runs", DEFAULT_RUNS) / 4 + 1);
     for (long seed = 1; seed <= seeds; seed++) {

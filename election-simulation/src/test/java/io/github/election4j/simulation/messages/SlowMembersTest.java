@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Clusters with the default settings and periods, whose members have lasting or recurring delays of
  * their own (design, section 7, Stretching). {@code -Dslow.seeds} runs more seeds.
  */
-@DisplayName("A cluster with the default times")
+@DisplayName("A cluster with slow members and the default timeouts")
 class SlowMembersTest {
 
   private static final long CEILING_NANOS = Election.builder().stretchUpTo().toNanos();
@@ -139,7 +139,9 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("elects after a crash in a few terms, whatever the distances and disks")
+  @DisplayName(
+      "After the leader crashes, a cluster with slow links and disks elects a stable leader"
+          + " within eight terms")
   void elects(long seed) {
     assertElects(SETTINGS, seed);
     assertElects(LOCAL, seed);
@@ -169,7 +171,9 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("counts a distant member without stretching, and hands over to it in one term")
+  @DisplayName(
+      "One distant member does not make the leader stretch its timeouts, and a hand-over to"
+          + " that member takes one term")
   void distantMember(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode first = cluster.start();
@@ -187,7 +191,9 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("prefers a near member as the successor, and then stretches nothing")
+  @DisplayName(
+      "A hand-over prefers a nearby member to a distant member, and the new leader does not"
+          + " stretch its timeouts")
   void nearSuccessor(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode first = cluster.start();
@@ -204,7 +210,9 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("learns nothing from a follower that was cut off for a moment")
+  @DisplayName(
+      "A follower that was briefly cut off does not stretch its timeouts when it becomes"
+          + " the leader")
   void followerCutOff(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode first = cluster.start();
@@ -223,7 +231,8 @@ class SlowMembersTest {
   @MethodSource("seeds")
   @Tag("thorough")
   @DisplayName(
-      "loses at most two leaderships if each leader pauses now and then, also after a crash")
+      "If each leader pauses now and then, the pauses cause at most two failovers, even if"
+          + " a leader also crashes")
   void lossesTeachAll(long seed) {
     DefaultCluster cluster = new DefaultCluster(5, seed);
     long term = cluster.start().view().term();
@@ -243,7 +252,9 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("forgets a single near miss after half a minute, and passes it to no successor")
+  @DisplayName(
+      "Timeouts that were stretched by a single delay shrink after half a minute, and a"
+          + " successor does not inherit them")
   void singleNearMiss(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode first = cluster.start();
@@ -266,7 +277,9 @@ class SlowMembersTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @Tag("thorough")
-  @DisplayName("shrinks its times after a loss although leaders keep changing")
+  @DisplayName(
+      "Timeouts that were stretched by a lost leadership shrink again, even if the leader"
+          + " keeps changing")
   void shrinksWhileLeadersChange(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     cluster.start().pause(1_200 * MILLISECOND);
@@ -284,7 +297,8 @@ class SlowMembersTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   @DisplayName(
-      "stretches by little more than the margin for each leader that steps down without a release")
+      "Each leader that steps down without a release stretches the promise only slightly,"
+          + " instead of doubling it")
   void stepDownsDoNotDouble(long seed) {
     DefaultCluster cluster = new DefaultCluster(SettingsPlan.alike(3, LOCAL), seed);
     cluster.start();
@@ -305,7 +319,7 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {35, 45, 90})
-  @DisplayName("loses at most two leaderships if the leader pauses less often than every 30 s")
+  @DisplayName("Leader pauses that recur less often than every 30 s cause at most two failovers")
   void rarePauses(int periodSeconds) {
     DefaultCluster cluster = new DefaultCluster(5, 2);
     long term = cluster.start().view().term();
@@ -321,7 +335,9 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  @DisplayName("loses no second leadership to a pause that is shorter than the one 40 s before")
+  @DisplayName(
+      "A leader's pause causes no second failover if it is shorter than the pause that"
+          + " caused a failover 40 s earlier")
   void shorterPauseInBetween(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     long term = cluster.start().view().term();
@@ -336,7 +352,9 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("keeps a leader that pauses for 600 ms after a long calm")
+  @DisplayName(
+      "With the default timeouts, a leader that pauses for 600 ms after a long period"
+          + " without delays keeps its leadership")
   void toleratesAPause(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode leader = cluster.start();
@@ -350,7 +368,9 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("leads members with the fixed times of previews 1 and 2, which refuse its promise")
+  @DisplayName(
+      "An upgraded member can lead members that have the fixed timeouts of previews 1 and"
+          + " 2, although they refuse its long promise")
   void leadsMembersWithFixedTimes(long seed) {
     MachineSettings fixed = MachineSettings.of(ElectionSettings.DEFAULTS);
     List<MachineSettings> mixed = List.of(fixed, fixed, SETTINGS);
@@ -367,7 +387,9 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("waits for no election timeout when a member becomes eligible without a leader")
+  @DisplayName(
+      "In a cluster without a leader, a member that becomes eligible is elected without"
+          + " waiting for an election timeout")
   void becomesEligible(long seed) {
     DefaultCluster cluster = new DefaultCluster(seed % 2 == 0 ? 1 : 3, seed);
     cluster.start();
@@ -383,7 +405,9 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("waits for no election timeout if its highest founder is not eligible")
+  @DisplayName(
+      "The first election does not wait for an election timeout if the highest-ranked"
+          + " founder is ineligible")
   void firstElectionWithoutTheHighest(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     cluster.nodes().getLast().setEligible(false);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that all begin to wait at the same moment, with the default timing. */
-@DisplayName("A first election by timeouts")
+@DisplayName("Split votes in a first election")
 @Tag("thorough")
 class SplitVotesTest {
 
@@ -91,7 +91,9 @@ class SplitVotesTest {
   }
 
   @Test
-  @DisplayName("splits the vote in one case of a thousand at most")
+  @DisplayName(
+      "When all nodes start their election timeouts together, at most one first election in"
+          + " a thousand ends in a split vote")
   void rarelySplitsVotes() {
     int starts = 0;
     int split = 0;

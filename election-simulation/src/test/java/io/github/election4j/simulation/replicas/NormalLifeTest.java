@@ -55,7 +55,7 @@ class NormalLifeTest {
   @ParameterizedTest
   @CsvSource({"FIXED, 0", "NAME, 2", "PODS, 0", "NAME, 70"})
   @Tag("thorough")
-  @DisplayName("start, restart and stop one after another without a warning")
+  @DisplayName("Three replicas that start, restart and stop one after another log no warning")
   void normalLife(Source source, int stalenessSeconds) {
     ReplicaRun run = run(source, stalenessSeconds * SECOND);
     run.play(
@@ -72,7 +72,8 @@ class NormalLifeTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("warn once if the third never starts")
+  @DisplayName(
+      "If the third of three replicas never starts, each of the other two replicas warns once")
   void neverStarts() {
     ReplicaRun run = run(Source.FIXED, 0);
     run.play(
@@ -86,7 +87,9 @@ class NormalLifeTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("warn once of each caution if the third does not return")
+  @DisplayName(
+      "If one of three replicas stops and does not return, the warnings about the missing"
+          + " replica and the crash risk appear once each")
   void neverReturns() {
     ReplicaRun run = run(Source.FIXED, 0);
     run.play(

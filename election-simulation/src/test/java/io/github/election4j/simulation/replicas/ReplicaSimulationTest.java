@@ -45,14 +45,17 @@ class ReplicaSimulationTest {
 
   @Test
   @LongSearch
-  @DisplayName("never overlap, have rising terms, and have a leader after the faults")
+  @DisplayName(
+      "Under random faults, simulated replicas never have two active leaders, their terms"
+          + " rise, and they have a leader afterwards")
   void keepInvariants() {
     runSeeds("replicas", ReplicaRun::new);
   }
 
   @Test
   @LongSearch
-  @DisplayName("keep them with a list of pods whose statuses are late")
+  @DisplayName(
+      "Simulated replicas violate no invariant with a list of pods whose statuses are updated late")
   void keepInvariantsAsPods() {
     runSeeds("replicas in pods", ReplicaRun::ofPods);
   }
@@ -76,7 +79,9 @@ class ReplicaSimulationTest {
   }
 
   @Test
-  @DisplayName("are admitted at once in a rolling update, however stale their lists are")
+  @DisplayName(
+      "New replicas are admitted at once during a rolling update, however stale their"
+          + " replica lists are")
   void rollQuickly() {
     ReplicaPlan plan =
         ReplicaPlan.of(
@@ -100,7 +105,7 @@ class ReplicaSimulationTest {
   @ParameterizedTest
   @EnumSource(names = {"PODS", "NAME", "FIXED"})
   @Tag("thorough")
-  @DisplayName("move the leadership at most twice in a rolling update of five")
+  @DisplayName("A rolling update of five replicas moves the leadership at most twice")
   void rollWithFewMoves(ReplicaPlan.Source source) {
     boolean fixed = source == ReplicaPlan.Source.FIXED;
     long stalenessNanos = source == ReplicaPlan.Source.NAME ? Nanos.SECOND : 0;
@@ -134,7 +139,9 @@ class ReplicaSimulationTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("with a list of pods, make a few requests a minute at rest, and elect without any")
+  @DisplayName(
+      "Idle replicas with a list of pods make three API requests a minute, and can fail"
+          + " over while the API server is down")
   void restWithoutApiServer() {
     ReplicaRun run = podsRun(1);
     run.play(
@@ -162,7 +169,7 @@ class ReplicaSimulationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @DisplayName("leave their cluster if their pod is deleted by force while they run")
+  @DisplayName("A running replica leaves its cluster if its pod is deleted by force")
   void leaveWithoutRecord(boolean leads) {
     ReplicaRun run = podsRun(1);
     run.play(
@@ -186,7 +193,7 @@ class ReplicaSimulationTest {
   @ParameterizedTest
   @CsvSource({"2, 1", "3, 1", "3, 2", "5, 3", "7, 1"})
   @Tag("thorough")
-  @DisplayName("pass the leadership on to a listed pod if the leader's pod is deleted by force")
+  @DisplayName("The leadership passes to a listed pod if the leader's pod is deleted by force")
   void handOverWithoutToken(int pods, int deleted) {
     for (long seed = 1; seed <= seedsUpTo(4); seed++) {
       ReplicaRun run = podsRun(seed);
@@ -214,7 +221,9 @@ class ReplicaSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 7})
   @Tag("thorough")
-  @DisplayName("keep their cluster, with at most one hand-over by each, while all tokens are late")
+  @DisplayName(
+      "While the API server refuses the tokens of all pods, the replicas keep their"
+          + " cluster, with at most one hand-over per replica")
   void outlastLateTokens(int pods) {
     ReplicaRun run = podsRun(1);
     run.play(
@@ -239,7 +248,9 @@ class ReplicaSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 5})
   @Tag("thorough")
-  @DisplayName("hand over again if the leader's pod is deleted while all tokens are late")
+  @DisplayName(
+      "A leader whose pod is deleted by force is replaced and removed, even after the API"
+          + " server has refused the tokens of all pods")
   void handOverAfterLateTokens(int pods) {
     ReplicaRun run = podsRun(1);
     run.play(
@@ -273,7 +284,9 @@ class ReplicaSimulationTest {
 
   @Test
   @LongSearch
-  @DisplayName("keep the invariants if each process first has to move to its listed address")
+  @DisplayName(
+      "Simulated replicas violate no invariant if each process first has to move to its"
+          + " listed address")
   void move() {
     for (long seed = 1; seed <= RUNS / 5; seed++) {
       ReplicaRun run = new ReplicaRun(ReplicaPlan.moving(), seed);
@@ -282,7 +295,9 @@ class ReplicaSimulationTest {
   }
 
   @Test
-  @DisplayName("have two leaders if the list hides the other side of a partition")
+  @DisplayName(
+      "The replica simulation detects two active leaders if the replica list omits the"
+          + " other side of a partition")
   void overlapIfListLies() {
     assertTrue(
         LongStream.rangeClosed(1, 10)

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Repeats {@code SlowMembersTest} at the level of bytes. {@code -Dslow.seeds} runs more seeds. */
-@DisplayName("Hosts with a lasting delay in network and disk")
+@DisplayName("Hosts with a permanently slow network or disk")
 @Tag("thorough")
 class SlowHostsTest {
 
@@ -38,7 +38,9 @@ class SlowHostsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("elect a leader that stays, when the quorum comes to need them")
+  @DisplayName(
+      "The cluster elects a stable leader when the quorum comes to depend on a host with a"
+          + " permanently slow network or disk")
   void elect(long seed) {
     assertElects(Plan.calm(2), seed);
     assertElects(Plan.calmAndFast(2), seed);

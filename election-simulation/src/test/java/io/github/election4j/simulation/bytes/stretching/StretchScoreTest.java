@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * floor from the shortest lease on, and writes the table anew; keep a change of the policy only if
  * it improves that table.
  */
-@DisplayName("The score of stretching")
+@DisplayName("The effect of stretching on recorded delays")
 @Tag("thorough")
 @Isolated("LoggedBugs watches the logs of the whole JVM")
 @LongSearch
@@ -53,7 +53,9 @@ class StretchScoreTest {
       """;
 
   @Test
-  @DisplayName("is that of the golden file, and a crash costs little more than it must")
+  @DisplayName(
+      "On recorded delays, stretching gives the results in the golden file, and failover"
+          + " times stay within a small factor of the optimum")
   void matchesTheGoldenFile() throws IOException {
     List<DelayTrace> traces = new ArrayList<>();
     try (Stream<Path> files = Files.list(FOLDER.resolve("traces"))) {
