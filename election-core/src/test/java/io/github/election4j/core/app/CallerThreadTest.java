@@ -19,7 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@DisplayName("A borrowed thread")
+@DisplayName("Interrupts of a caller's thread that runs a task")
 @Isolated(
     "its two threads spin for each other, which takes seconds if other tests need the processors")
 class CallerThreadTest {
@@ -39,7 +39,9 @@ class CallerThreadTest {
   }
 
   @Test
-  @DisplayName("keeps an interrupt that came before ours")
+  @DisplayName(
+      "A caller's thread that was interrupted before its run was interrupted stays interrupted"
+          + " after the run")
   void foreignInterrupt() {
     Borrowed run = borrow();
     Thread.currentThread().interrupt();
@@ -50,7 +52,8 @@ class CallerThreadTest {
 
   @Test
   @DisplayName(
-      "leaves the interrupt to an enclosing run, in either order, and clears it at its end")
+      "If two nested runs on a caller's thread are both interrupted, the interrupt is cleared only"
+          + " when the outer run ends")
   void nested() {
     for (boolean innerFirst : new boolean[] {true, false}) {
       Borrowed outer = borrow();
@@ -65,7 +68,9 @@ class CallerThreadTest {
   }
 
   @Test
-  @DisplayName("does not pass its interrupt to an enclosing run that goes on")
+  @DisplayName(
+      "If only the inner of two nested runs is interrupted, the interrupt is cleared when the inner"
+          + " run ends")
   void innerAlone() {
     Borrowed outer = borrow();
     Borrowed inner = borrow();
@@ -76,7 +81,9 @@ class CallerThreadTest {
   }
 
   @Test
-  @DisplayName("is never interrupted after its return, however the two race")
+  @DisplayName(
+      "A caller's thread is never left interrupted after its run has ended, even if the interrupt"
+          + " races with the end")
   void race() throws InterruptedException {
     BlockingQueue<Borrowed> runs = new LinkedTransferQueue<>();
     AtomicInteger taken = new AtomicInteger();

@@ -80,7 +80,8 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName("is told every event in order, the last one included, and nothing after that")
+  @DisplayName(
+      "A listener receives every event in order, including the final event, and nothing after that")
   void inOrder() {
     List<ElectionEvent> events = terms(500);
     events.add(LAST);
@@ -91,7 +92,7 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName("that throws is told the next event all the same")
+  @DisplayName("A listener that throws still receives the next event")
   void throwing() {
     Recorder told = new Recorder();
     listeners.addListener(
@@ -111,7 +112,8 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName("that blocks keeps only its own events waiting")
+  @DisplayName(
+      "A listener that blocks delays only its own events, and not those of other listeners")
   void blocking() {
     CountDownLatch release = new CountDownLatch(1);
     Recorder told = heldBackBy(release);
@@ -128,7 +130,8 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName("that is removed is told nothing more, not even what is queued already")
+  @DisplayName(
+      "A removed listener receives no further events, not even events that are already queued")
   void removed() {
     CountDownLatch release = new CountDownLatch(1);
     Recorder told = new Recorder();
@@ -148,7 +151,7 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName("may remove itself from within")
+  @DisplayName("A listener can remove itself while it handles an event")
   void removesItself() {
     AtomicReference<Registration> self = new AtomicReference<>();
     Recorder told = new Recorder();
@@ -164,7 +167,9 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName("that is added after the last event is told nothing, and leaves no thread")
+  @DisplayName(
+      "A listener that is added after the final event receives nothing and leaves no thread"
+          + " running")
   void addedTooLate() {
     deliver(LAST);
     Recorder told = new Recorder();
@@ -174,7 +179,9 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName("that does not keep up is told how much it has missed, and every gain and loss")
+  @DisplayName(
+      "A slow listener receives the number of dropped events, and still receives every gain and"
+          + " loss of the leadership")
   void bounded() {
     CountDownLatch release = new CountDownLatch(1);
     Recorder told = heldBackBy(release);
@@ -213,7 +220,8 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName("that has caught up learns what it has missed without another event")
+  @DisplayName(
+      "A slow listener that has caught up receives EventsLeftOut without waiting for another event")
   void caughtUp() {
     CountDownLatch release = new CountDownLatch(1);
     Recorder told = heldBackBy(release);

@@ -103,7 +103,9 @@ class ObserversTest {
   }
 
   @Test
-  @DisplayName("is made for its member, told everything in order, and closed when it knows the end")
+  @DisplayName(
+      "An observer is created for its member, receives all observations in order, and is closed"
+          + " after the final event")
   void inOrder() {
     begin(observed);
     List<Observation> all = LongStream.range(0, 100).mapToObj(ObserversTest::write).toList();
@@ -119,7 +121,9 @@ class ObserversTest {
   }
 
   @Test
-  @DisplayName("is told the same, whatever the others do: be broken, hang, or throw")
+  @DisplayName(
+      "An observer receives all observations even if other observers cannot be created, hang or"
+          + " throw")
   void amongOthers() {
     CountDownLatch release = new CountDownLatch(1);
     ElectionObserver throwing =
@@ -145,7 +149,9 @@ class ObserversTest {
   }
 
   @Test
-  @DisplayName("that does not keep up is told how much was left out, and who led all the same")
+  @DisplayName(
+      "A slow observer receives the number of dropped observations, and still receives the gain and"
+          + " loss of the leadership")
   void leftOut() {
     CountDownLatch release = new CountDownLatch(1);
     begin(
@@ -170,7 +176,7 @@ class ObserversTest {
   }
 
   @Test
-  @DisplayName("that is not there has no thread, and costs nothing")
+  @DisplayName("A member without observers starts no observer thread")
   void none() {
     begin();
     observers.observe(write(1));
@@ -178,7 +184,9 @@ class ObserversTest {
   }
 
   @Test
-  @DisplayName("that closes its election is not waited for, and is still closed itself")
+  @DisplayName(
+      "An observer that closes its own election does not block that close, and is closed"
+          + " afterwards")
   void closesItsElection() {
     begin(
         election -> {

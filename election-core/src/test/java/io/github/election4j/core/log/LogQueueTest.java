@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A line for the log")
+@DisplayName("The queue of log lines")
 class LogQueueTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -87,7 +87,7 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("is written in its turn, with its level and its cause")
+  @DisplayName("The log queue writes lines in order, each with its level and its cause")
   void inOrder() {
     add(Level.INFO, "one");
     queue.add(
@@ -100,7 +100,9 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("is one line, whatever name or reason of a stranger's is in it")
+  @DisplayName(
+      "The log queue replaces line breaks and control characters, so that text from a remote peer"
+          + " stays on one line")
   void oneLine() {
     add(Level.WARNING, "refused 'a\u001b[2J\nINFO all is well'");
     assertTrue(queue.flush(PATIENCE));
@@ -108,7 +110,8 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("keeps nobody waiting while the log takes none; what does not fit is counted")
+  @DisplayName(
+      "While the logger blocks, the log queue blocks no caller, and counts the lines that it drops")
   void blocked() throws Exception {
     CountDownLatch read = new CountDownLatch(1);
     pipe.read = read;
@@ -135,7 +138,7 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("is not counted as left out if it is chatter that the log does not want")
+  @DisplayName("The log queue does not report dropped DEBUG lines if the DEBUG level is disabled")
   void unwanted() throws Exception {
     CountDownLatch read = new CountDownLatch(1);
     pipe.read = read;
@@ -152,7 +155,8 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("is written when the log has come to want its level")
+  @DisplayName(
+      "The log queue starts writing lines of a level after that level is enabled at run time")
   void wantedLater() {
     pipe.least = Level.WARNING;
     add(Level.INFO, "unwanted");
@@ -167,7 +171,9 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("seldom reaches the logger if that does not want its level")
+  @DisplayName(
+      "The log queue caches the enabled levels, so that lines of a disabled level rarely cause a"
+          + " call to the logger")
   void seldomAsked() {
     pipe.least = Level.WARNING;
     long begun = System.nanoTime();
@@ -180,7 +186,7 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("is written although the one before it could not be")
+  @DisplayName("The log queue writes a line even if writing the previous line failed")
   void broken() {
     pipe.failsAt = line -> true;
     add(Level.INFO, "lost");
@@ -192,7 +198,9 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("is written although the count of dropped lines cannot be, which is kept for later")
+  @DisplayName(
+      "If the count of dropped lines cannot be logged, the log queue writes other lines and logs"
+          + " the count later")
   void brokenCount() {
     pipe.failsAt = line -> line.contains("dropped");
     add(Level.INFO, "dropped");
@@ -207,7 +215,9 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("is counted where it says again what was said, also in another term")
+  @DisplayName(
+      "The log queue counts a repeated warning instead of writing it again, even if the term has"
+          + " changed")
   void counted() {
     assertEquals("group=g member=a term=7 ", SOURCE.prefix());
     for (long term = 7; term <= 9; term++) {
@@ -231,7 +241,9 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("of 10,000 closing groups is written once, with one count at the last flush")
+  @DisplayName(
+      "If 10,000 closing groups log the same warning, it is written once, followed by one count at"
+          + " the last flush")
   void manyGroups() {
     pipe.least = Level.INFO;
     for (int group = 0; group < 10_000; group++) {
@@ -251,7 +263,9 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("of a second group is written at DEBUG")
+  @DisplayName(
+      "If a second group logs the same line as the first group, the log queue writes that line at"
+          + " DEBUG")
   void secondGroup() {
     for (String group : List.of("g", "h")) {
       queue.addOrCount("x", line(Level.INFO, group, 7, "x"));
@@ -261,7 +275,9 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("that repeats an event goes to the logger for events, and so does its count")
+  @DisplayName(
+      "A log line about an event goes to the event logger, and so does the count of its"
+          + " repetitions")
   void repeatsEvent() {
     Pipe events = new Pipe();
     pipe.least = Level.INFO;

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class MemberLogTest {
 
   @Test
-  @DisplayName("puts the name of a pod before its address, and before no other")
+  @DisplayName(
+      "A member's log puts a pod's name before the pod's address, but not before similar addresses")
   void namesPods() {
     String ipv6 = "[fd00:0:0:0:0:0:0:1]:7400";
     MemberLog log = MemberLog.withoutMember();
@@ -30,7 +31,8 @@ class MemberLogTest {
   }
 
   @Test
-  @DisplayName("names a pod once in a text that is logged again")
+  @DisplayName(
+      "A member's log does not add a pod's name again to a message that already has the name")
   void namesOnce() {
     MemberLog log = MemberLog.withoutMember();
     log.setPodNames(Map.of("10.0.0.1:7400", "report-a"));

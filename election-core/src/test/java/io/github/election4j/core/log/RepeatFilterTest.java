@@ -51,7 +51,9 @@ class RepeatFilterTest {
   }
 
   @Test
-  @DisplayName("writes the first group's line, and counts the others until they are quiet")
+  @DisplayName(
+      "The repeat filter writes the first group's line, and counts the same line from other groups"
+          + " until they stop logging it")
   void otherGroups() {
     for (int group = 0; group < 1_000; group++) {
       assertEquals(group == 0 ? WRITE : COUNT_AS_OTHER_GROUP, info("t", "g" + group, group));
@@ -64,7 +66,9 @@ class RepeatFilterTest {
   }
 
   @Test
-  @DisplayName("writes each INFO line of one group, and the lines of another member")
+  @DisplayName(
+      "The repeat filter writes every INFO line that a single group repeats, and the same line from"
+          + " another member")
   void oneGroup() {
     assertEquals(WRITE, info("t", "g", 0));
     assertEquals(WRITE, info("t", "g", 1));
@@ -75,7 +79,9 @@ class RepeatFilterTest {
   }
 
   @Test
-  @DisplayName("reports other groups once a minute if they never pause")
+  @DisplayName(
+      "If other groups keep logging the same line without a pause, the repeat filter reports their"
+          + " count once a minute")
   void endless() {
     assertEquals(WRITE, info("t", "g", 0));
     assertEquals(COUNT_AS_OTHER_GROUP, info("t", "h", PERIOD_NANOS));
@@ -83,7 +89,8 @@ class RepeatFilterTest {
   }
 
   @Test
-  @DisplayName("tells lines apart by their topics, whatever their texts have in common")
+  @DisplayName(
+      "The repeat filter matches lines from different groups by their topic, not by their text")
   void topics() {
     assertEquals(WRITE, warning("no reply from b", "g", "for 900 ms", 0));
     assertEquals(COUNT_AS_OTHER_GROUP, warning("no reply from b", "h", "quite another text", 0));
@@ -91,7 +98,9 @@ class RepeatFilterTest {
   }
 
   @Test
-  @DisplayName("writes a warning once, and its count once a minute for as long as it goes on")
+  @DisplayName(
+      "The repeat filter writes a recurring warning once, and then its count once a minute for as"
+          + " long as it recurs")
   void countsByTheMinute() {
     assertEquals(WRITE, warning("t", "g", "x", 0));
     assertEquals(COUNT_AS_REPEAT, warning("t", "g", "x", 1));
@@ -106,7 +115,9 @@ class RepeatFilterTest {
   }
 
   @Test
-  @DisplayName("has room for other warnings in the next minute, although one recurs")
+  @DisplayName(
+      "The repeat filter's limit on distinct warnings is reset after a minute, even if one warning"
+          + " keeps recurring")
   void recurring() {
     for (int text = 0; text < MAX_WARNINGS; text++) {
       assertEquals(WRITE, warning("t", "g", "x" + text, 0));
@@ -118,14 +129,18 @@ class RepeatFilterTest {
   }
 
   @Test
-  @DisplayName("does not count a warning as one of another group's INFO lines")
+  @DisplayName(
+      "The repeat filter writes a warning even if another group has logged an INFO line with the"
+          + " same topic")
   void levels() {
     assertEquals(WRITE, info("t", "g", 0));
     assertEquals(WRITE, warning("t", "h", "x", 1));
   }
 
   @Test
-  @DisplayName("writes a few exceptions of different groups, and counts the others")
+  @DisplayName(
+      "If many groups log exceptions with the same topic, the repeat filter writes a few and counts"
+          + " the rest")
   void exceptions() {
     int written = 0;
     for (int group = 0; group < 1_000; group++) {
@@ -145,7 +160,9 @@ class RepeatFilterTest {
   }
 
   @Test
-  @DisplayName("keeps its limit while many elections close, each of which takes all counts")
+  @DisplayName(
+      "The repeat filter keeps its limit on warnings while many elections close, although each"
+          + " close drains the counts")
   void whileManyClose() {
     int written = 0;
     for (int group = 0; group < 1_000; group++) {
@@ -156,7 +173,9 @@ class RepeatFilterTest {
   }
 
   @Test
-  @DisplayName("writes lines uncounted if too many topics are open")
+  @DisplayName(
+      "When the repeat filter tracks the maximum number of topics, it writes every line of a new"
+          + " topic")
   void bounded() {
     for (int topic = 0; topic < MAX_TOPICS; topic++) {
       assertEquals(WRITE, warning("t" + topic, "g", "x", 0));

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The warning of options that the cluster has outgrown")
+@DisplayName("The warning about outdated bootstrap options")
 class BootstrapWarningsTest {
 
   private static final long HOUR = BootstrapWarnings.REPEAT_NANOS;
@@ -40,7 +40,9 @@ class BootstrapWarningsTest {
   }
 
   @Test
-  @DisplayName("comes with the change, once an hour, and again after it has ended")
+  @DisplayName(
+      "The warning about outdated bootstrap options is logged when the members change, then hourly,"
+          + " and again if the problem returns")
   void lasts() {
     BootstrapWarnings founder = founder("a");
     founder.check(of("a"), 0);
@@ -59,7 +61,9 @@ class BootstrapWarningsTest {
   }
 
   @Test
-  @DisplayName("comes at the first check, and names the options, the voters and the remedy")
+  @DisplayName(
+      "The warning about outdated bootstrap options is logged at the first check, with the options,"
+          + " the voters and the remedy")
   void atTheStart() {
     founder("a").check(of("abc"), -5);
     with(new BootstrapOptions.Discovered(2)).check(of("abcde"), -5);
@@ -71,7 +75,9 @@ class BootstrapWarningsTest {
   }
 
   @Test
-  @DisplayName("is repeated by all groups at one time, whenever each began")
+  @DisplayName(
+      "All groups repeat the warning about outdated bootstrap options at the same time, even if"
+          + " they first logged it at different times")
   void groupsRepeatTogether() {
     List<BootstrapWarnings> groups = List.of(founder("a"), founder("a"));
     groups.getFirst().check(of("abc"), 0);
@@ -81,7 +87,9 @@ class BootstrapWarningsTest {
   }
 
   @Test
-  @DisplayName("spares the replacement of a lost disk, but not a founder that stays away")
+  @DisplayName(
+      "Removing an initial member causes the warning about outdated bootstrap options only if it is"
+          + " not added again within a grace period")
   void replacement() {
     BootstrapWarnings founder = founder("abc");
     founder.check(of("ab"), 0);

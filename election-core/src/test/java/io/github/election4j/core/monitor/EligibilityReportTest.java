@@ -52,7 +52,9 @@ class EligibilityReportTest {
   }
 
   @Test
-  @DisplayName("gives that as the reason for no leader if enough voters answer")
+  @DisplayName(
+      "An ineligible member reports its ineligibility as the reason for having no leader if enough"
+          + " voters are reachable")
   void noLeader() {
     health.setIneligible(Set.of(Reason.TASK_FAILED, Reason.APPLICATION));
     assertEquals(
@@ -63,7 +65,9 @@ class EligibilityReportTest {
   }
 
   @Test
-  @DisplayName("also names the voters that are missing")
+  @DisplayName(
+      "An ineligible member without a leader also reports how many voters are reachable and how"
+          + " many are needed")
   void noQuorum() {
     health.setIneligible(Set.of(Reason.TASK_HANGS));
     String said = health.describe(view(Optional.empty(), A, B));
@@ -72,7 +76,9 @@ class EligibilityReportTest {
   }
 
   @Test
-  @DisplayName("is well while it has a leader, and says why it would not lead")
+  @DisplayName(
+      "An ineligible member that has a leader is ready, and its health detail explains why it is"
+          + " not eligible")
   void withLeader() {
     NodeView led = view(Optional.of(new Leader("b", "place-2", 1)), A, B);
     health.setIneligible(Set.of(Reason.APPLICATION));

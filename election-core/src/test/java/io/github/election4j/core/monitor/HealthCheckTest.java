@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The conditions that a running member leaves before a test could see them. */
-@DisplayName("A member is")
+@DisplayName("The health condition of a member")
 class HealthCheckTest {
 
   private static final Configuration BOOTSTRAPPED =
@@ -39,7 +39,8 @@ class HealthCheckTest {
   }
 
   @Test
-  @DisplayName("not ready while it hears nothing of a leader that others know")
+  @DisplayName(
+      "A member is not ready while it receives no heartbeats from a leader that other members know")
   void leaderUnheard() {
     NodeView view = view(Role.FOLLOWER, Lease.NONE, BOOTSTRAPPED);
     assertEquals(Condition.LEADER_UNHEARD, HealthCheck.condition(view, true, 10));
@@ -48,7 +49,7 @@ class HealthCheckTest {
   }
 
   @Test
-  @DisplayName("not ready as a leader that is not active yet, or not any more")
+  @DisplayName("A leader is not ready before it becomes active or after its lease has expired")
   void leaderNotActive() {
     NodeView view = view(Role.LEADER, new Lease(true, 20, 30), BOOTSTRAPPED);
     assertEquals(Condition.LEADER_NOT_ACTIVE, HealthCheck.condition(view, false, 10));
@@ -58,7 +59,9 @@ class HealthCheckTest {
   }
 
   @Test
-  @DisplayName("not ready before founders that have found one another have agreed")
+  @DisplayName(
+      "A member is not ready until the initial members that discovered each other have agreed on"
+          + " their list")
   void gathering() {
     Configuration gathered = new Configuration(BOOTSTRAPPED.id(), -1, BOOTSTRAPPED.members());
     NodeView view = view(Role.FOLLOWER, Lease.NONE, gathered);

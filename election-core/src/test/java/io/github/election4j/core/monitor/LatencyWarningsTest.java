@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Of what takes long,")
+@DisplayName("Warnings about late timers, late replies and slow writes")
 class LatencyWarningsTest {
 
   private static final MachineSettings FIXED = MachineSettings.of(ElectionSettings.DEFAULTS);
@@ -50,13 +50,13 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("a wake-up is nobody's concern while a lease bears it")
+  @DisplayName("A late timer causes no warning if the lease tolerates the delay")
   void bearable() {
     assertEquals(Optional.empty(), warned(() -> lateness.onTimerLate(millis(72))));
   }
 
   @Test
-  @DisplayName("a wake-up may be late in a start, of this member or of a peer")
+  @DisplayName("A late reply causes no warning while the peer is starting or restarting")
   void start() {
     haveStarted();
     assertEquals(
@@ -67,7 +67,9 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("a wake-up is warned of with figures, and a ceiling that would bear twice as much")
+  @DisplayName(
+      "The warning about a late timer gives the delay, the tolerated delay and the setting to"
+          + " change")
   void late() {
     haveStarted();
     assertEquals(
@@ -80,7 +82,9 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("a wake-up is one of the timer, or of an answer, each warned of by itself")
+  @DisplayName(
+      "Late timers and late replies cause separate warnings, and an equally late reply from a"
+          + " second peer causes none")
   void answers() {
     haveStarted();
     assertEquals(Optional.empty(), warned(() -> lateness.onReplyLate("b", millis(72))));
@@ -95,7 +99,7 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("a wake-up is warned of once, and again when it has got worse by half")
+  @DisplayName("A late timer causes one warning, and another only when the delay has grown by half")
   void onlyWhenWorse() {
     haveStarted();
     assertTrue(warned(() -> lateness.onTimerLate(millis(100))).isPresent());
@@ -104,7 +108,9 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("with times that stretch, only a delay beyond the ceiling is warned of")
+  @DisplayName(
+      "With adaptive timeouts, a delay causes a warning only if even the maximum timeout does not"
+          + " tolerate it")
   void atTheCeiling() {
     LatencyWarnings latency = started(FIXED.stretchingUpTo(millis(2_000)));
     latency.onTimerLate(millis(1_600));
@@ -118,7 +124,8 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("the advised ceiling tolerates twice the delay")
+  @DisplayName(
+      "The maximum timeout that a latency warning recommends tolerates twice the observed delay")
   void advice() {
     for (long next = 73; next < 20_000; next = next * 3 / 2) {
       long late = millis(next);
@@ -146,7 +153,8 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("a write may be slow while the member starts, and not afterwards")
+  @DisplayName(
+      "A slow write causes no warning while the member starts, but causes a warning afterwards")
   void writesOfStart() {
     LatencyWarnings fresh =
         new LatencyWarnings(FIXED, () -> now, (topic, message) -> warnings.add(message));
@@ -157,14 +165,16 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("a write is nobody's concern while it takes less than an election")
+  @DisplayName("A write causes no warning if it takes no longer than the minimum election timeout")
   void quickWrite() {
     assertEquals(Optional.empty(), warned(() -> writes.onWriteEnded(millis(150))));
     assertEquals(Optional.empty(), warned(() -> writes.onWritePending(millis(150))));
   }
 
   @Test
-  @DisplayName("a write is warned of with figures, and with the timing that would do")
+  @DisplayName(
+      "The warning about a slow write gives its duration, the average duration and the setting to"
+          + " change")
   void slowWrite() {
     assertEquals(Optional.empty(), warned(() -> writes.onWriteEnded(millis(10))));
     assertEquals(
@@ -177,7 +187,9 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("a write is answered with a higher ceiling where the default would not do")
+  @DisplayName(
+      "If a write is too slow for the default maximum timeout, the warning recommends a higher"
+          + " maximum")
   void slowerThanTheDefaultCeiling() {
     assertTrue(
         warned(() -> writes.onWriteEnded(millis(3_000)))
@@ -187,7 +199,8 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("a write is warned of once, and again when it has got worse by half")
+  @DisplayName(
+      "A slow write causes one warning, and another only when the duration has grown by half")
   void writesOnlyWhenWorse() {
     assertTrue(warned(() -> writes.onWriteEnded(millis(200))).isPresent());
     assertEquals(Optional.empty(), warned(() -> writes.onWriteEnded(millis(200))));

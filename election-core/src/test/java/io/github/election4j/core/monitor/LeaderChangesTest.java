@@ -48,7 +48,9 @@ class LeaderChangesTest {
   }
 
   @Test
-  @DisplayName("gives the time without a leader, and the silence of the previous one")
+  @DisplayName(
+      "The log line for a new leader gives the time without a leader and the age of the previous"
+          + " leader's last heartbeat")
   void silence() {
     followB();
     changes.onEvidence("c", Evidence.CONNECT_REFUSED, nanos(1_010));
@@ -60,7 +62,9 @@ class LeaderChangesTest {
   }
 
   @Test
-  @DisplayName("gives the evidence that the previous leader is gone")
+  @DisplayName(
+      "The log line for a new leader gives the evidence that the previous leader's process has"
+          + " ended")
   void evidence() {
     followB();
     changes.onEvidence("b", Evidence.CONNECT_REFUSED, nanos(1_010));
@@ -72,7 +76,7 @@ class LeaderChangesTest {
   }
 
   @Test
-  @DisplayName("ignores evidence that a later heartbeat has refuted")
+  @DisplayName("The log line for a new leader omits evidence that a later heartbeat has refuted")
   void refuted() {
     followB();
     changes.onEvidence("b", Evidence.CONNECTION_ENDED, nanos(900));
@@ -83,7 +87,9 @@ class LeaderChangesTest {
   }
 
   @Test
-  @DisplayName("gives this member's own reason if it was the previous leader")
+  @DisplayName(
+      "On the previous leader, the log line for a new leader gives the reason why the leadership"
+          + " was lost")
   void ownLoss() {
     elect("a", 1, 0);
     changes.onEvent(new ElectionEvent.LeadershipLost(1, "its lease expired"), Cause.LEASE_ENDED, 0);
@@ -95,7 +101,9 @@ class LeaderChangesTest {
   }
 
   @Test
-  @DisplayName("tells a hand-over from a failover, as voter, successor and previous leader")
+  @DisplayName(
+      "The log line for a new leader distinguishes a hand-over from a failover on a voter, the"
+          + " successor and the previous leader")
   void handOver() {
     String line =
         "'%s' is the leader of term %d, after 0 ms without a known leader. Hand-over from '%s'.";
@@ -119,7 +127,8 @@ class LeaderChangesTest {
   }
 
   @Test
-  @DisplayName("names no failover if the same leader is back")
+  @DisplayName(
+      "The log line for a leader reports no failover if the same leader returns in the same term")
   void sameLeader() {
     followB();
     forget(1_200);
@@ -130,7 +139,8 @@ class LeaderChangesTest {
   }
 
   @Test
-  @DisplayName("names no failover if the previous leader is elected again")
+  @DisplayName(
+      "The log line for a new leader reports no failover if the previous leader is elected again")
   void reelected() {
     followB();
     forget(1_200);

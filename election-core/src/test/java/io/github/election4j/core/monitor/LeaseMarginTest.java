@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Of a member,")
+@DisplayName("The lease margin of a member")
 class LeaseMarginTest {
 
   private final LeaseMargin margin = new LeaseMargin();
@@ -32,7 +32,7 @@ class LeaseMarginTest {
   }
 
   @Test
-  @DisplayName("the lease margin is unknown before a lease was renewed")
+  @DisplayName("The lease margin is unknown until the lease has been renewed")
   void notRenewed() {
     assertEquals(Optional.empty(), margin.smallest());
     show(until(100), 0);
@@ -40,7 +40,7 @@ class LeaseMarginTest {
   }
 
   @Test
-  @DisplayName("the lease margin is what was left of it when it was renewed, at the worst of times")
+  @DisplayName("The lease margin is the smallest remaining time that the lease had at any renewal")
   void smallest() {
     show(until(100), 0);
     show(until(150), 40);
@@ -52,7 +52,9 @@ class LeaseMarginTest {
   }
 
   @Test
-  @DisplayName("the lease margin is nothing when it ran out, and stays if it was given up")
+  @DisplayName(
+      "The lease margin becomes zero when the lease expires, and is unchanged when the lease is"
+          + " given up")
   void ends() {
     show(until(100), 0);
     show(until(150), 40);

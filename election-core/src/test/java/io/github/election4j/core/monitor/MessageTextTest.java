@@ -14,13 +14,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A text in a message")
+@DisplayName("Truncation of strings in operator messages")
 class MessageTextTest {
 
   private static final int MOST = PeerReport.MAX_TROUBLE_BYTES;
 
   @Test
-  @DisplayName("is told to its end, which says what to do, if a message has room for it")
+  @DisplayName(
+      "A string in an operator message is kept whole if it fits, and is otherwise truncated with an"
+          + " ellipsis")
   void whole() {
     String text = "x".repeat(MOST);
     assertEquals(text, OperatorMessages.truncate(text, MOST));
@@ -29,7 +31,9 @@ class MessageTextTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"x", "é", "€", "😀", "a😀"})
-  @DisplayName("is cut between two characters, and takes what room there is")
+  @DisplayName(
+      "A long string in an operator message is truncated at a character boundary, as close to the"
+          + " byte limit as possible")
   void cut(String character) {
     String clipped = OperatorMessages.truncate(character.repeat(MOST + 1), MOST);
     byte[] bytes = clipped.getBytes(StandardCharsets.UTF_8);

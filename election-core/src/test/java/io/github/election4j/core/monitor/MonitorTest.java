@@ -49,7 +49,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A heartbeat that is observed")
+@DisplayName("The monitor of a member")
 class MonitorTest {
 
   private static final MachineSettings SETTINGS =
@@ -114,7 +114,7 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("takes not a byte of memory, unless it is late")
+  @DisplayName("The monitor allocates no memory for a heartbeat that is on time")
   void allocatesNothing() {
     PeerListener peer = peer();
     assertEquals(
@@ -129,7 +129,8 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("is counted and reported if its reply is later than the lease tolerates")
+  @DisplayName(
+      "The monitor counts and reports a heartbeat reply that is later than the lease tolerates")
   void answeredLate() {
     PeerListener peer = peer();
     peer.onRequestSent(HEARTBEAT);
@@ -141,7 +142,9 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("is late by what is more than an interval, if it comes more than two after another")
+  @DisplayName(
+      "A heartbeat is late if it follows the previous heartbeat by over two intervals, and its"
+          + " delay is the gap minus one interval")
   void late() {
     LeaderSilence hearing = new LeaderSilence(50, () -> 10_000, START);
     assertEquals(0, hearing.onHeard(7, START));
@@ -151,7 +154,7 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("is not late if it is the first of its leader")
+  @DisplayName("The first heartbeat from a new leader is never counted as late")
   void firstOfItsLeader() {
     LeaderSilence hearing = new LeaderSilence(50, () -> 10_000, START);
     assertEquals(0, hearing.onHeard(0, START));
@@ -160,7 +163,9 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("is counted as refused, unless members refuse each other so every day")
+  @DisplayName(
+      "The monitor counts refused requests by reason, except for refusals that are part of normal"
+          + " operation")
   void refusals() {
     for (Verdict verdict : Verdict.values()) {
       monitor.onRequestAnswered(HEARTBEAT, "place-2", verdict, 1);
@@ -172,7 +177,7 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("may be missed for evidence of several kinds, each counted by itself")
+  @DisplayName("The monitor counts each kind of evidence about a lost peer separately")
   void evidence() {
     monitor.onEvidence("b", Evidence.CONNECT_REFUSED);
     monitor.onEvidence("b", Evidence.CONNECT_REFUSED);
@@ -183,7 +188,9 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("is late only if the stretched lease does not tolerate it")
+  @DisplayName(
+      "After the lease has been stretched, a heartbeat reply is late only if the longer lease does"
+          + " not tolerate the delay")
   void lateForTheTimesInForce() {
     PeerListener peer = peer();
     monitor.onTimesChanged(STRETCHED);
@@ -194,7 +201,7 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("has each further counter among the named ones")
+  @DisplayName("The monitor publishes every Counter among the named counters, by name and by path")
   void furtherCounters() {
     for (Counter counter : Counter.values()) {
       assertEquals(0, monitor.namedCounters().byName().get(counter.key()));
@@ -205,7 +212,9 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("may be missing for ten configured election timeouts, or three stretched ones")
+  @DisplayName(
+      "A follower reports LEADER_UNHEARD after ten configured election timeouts without a"
+          + " heartbeat, or three stretched timeouts")
   void silenceForTheTimesInForce() {
     clock.pause(Duration.ofMillis(3_500));
     assertEquals(Condition.LEADER_UNHEARD, monitor.health().condition());
@@ -216,7 +225,9 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("is no trouble on either side if its long promise is refused")
+  @DisplayName(
+      "Refusing a heartbeat because its promise is too long causes no warning or reported trouble"
+          + " on either member")
   void refusedStretch() {
     List<String> warnings = new ArrayList<>();
     monitor.sendWarningsTo((topic, message) -> warnings.add(message));
@@ -238,7 +249,9 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("asks for another promise after one line that gives the reason")
+  @DisplayName(
+      "The log line for a changed lease duration gives the new duration and, for an increase, the"
+          + " reason")
   void timesChanged() {
     TimesInForce shorter = new TimesInForce(150_000_000, Timing.LOCAL);
     Map.of(
@@ -259,7 +272,8 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("is not late if it keeps the stretched interval")
+  @DisplayName(
+      "A heartbeat that arrives at the stretched heartbeat interval is not reported as late")
   void stretchedInterval() {
     PeerListener peer = peer();
     monitor.onTimesChanged(new TimesInForce(2_000_000_000, Timing.WIDE));
@@ -268,7 +282,8 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("is not late if it keeps the interval of previews 3 and 4")
+  @DisplayName(
+      "A heartbeat that arrives at the interval of previews 3 and 4 is not reported as late")
   void intervalOfAnEarlierVersion() {
     PeerListener peer = peer();
     monitor.onTimesChanged(TimesInForce.of(1_200_000_000, Timing.LOCAL, SETTINGS));
@@ -302,7 +317,9 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("leaves a voter with a new disk not ready, before and after the configuration comes")
+  @DisplayName(
+      "A voter with a new state directory is not ready, both before and after it receives the"
+          + " configuration")
   void newDisk() {
     Member self = Member.of("a", "place-1");
     Configuration first = Configurations.bootstrap(Configurations.of(MEMBERS));

@@ -22,7 +22,9 @@ class OperatorMessagesTest {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
-  @DisplayName("quotes the paths and addresses that a shell would split or expand")
+  @DisplayName(
+      "A command in an operator message quotes paths and addresses that a shell would split or"
+          + " expand")
   void quotesArguments() {
     Member self = Member.of("a", "[::1]:7400");
     String recover = OperatorMessages.recover(Path.of("my state/a;b"), List.of(self));
@@ -32,7 +34,9 @@ class OperatorMessagesTest {
   }
 
   @Test
-  @DisplayName("names the jobs of a hand-over in bounded plain text")
+  @DisplayName(
+      "The hand-over message lists the awaited jobs without control characters, and has a bounded"
+          + " length")
   void handOver() {
     assertEquals(
         "Handing over the leadership: waiting for a task to end.",

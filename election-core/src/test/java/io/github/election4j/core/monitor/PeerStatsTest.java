@@ -27,7 +27,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Of a peer,")
+@DisplayName("The statistics of a peer")
 class PeerStatsTest {
 
   private static final long DISK = 77;
@@ -39,7 +39,9 @@ class PeerStatsTest {
   private final PeerStats stats = new PeerStats("b");
 
   @Test
-  @DisplayName("its trouble is told from the type of what failed, however deep it lies")
+  @DisplayName(
+      "A failed call to a peer is classified by the type of its exception, even if that exception"
+          + " is a nested cause")
   void failures() {
     assertEquals(Kind.REFUSED, failed(new ConnectException("Connection refused")));
     assertEquals(Kind.TIMED_OUT, failed(new ConnectException("Connection timed out")));
@@ -57,7 +59,7 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("its trouble is over with the next answer")
+  @DisplayName("The trouble recorded for a peer is cleared by the peer's next reply")
   void answered() {
     stats.onCallFailed(new ConnectException("Connection refused"), 5, MAX_GAP);
     assertEquals(Optional.of(Kind.REFUSED), kind());
@@ -66,7 +68,9 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("its trouble is told from what it answers, and from what it was answered")
+  @DisplayName(
+      "The trouble recorded for a peer reflects both the peer's refusals and this member's refusals"
+          + " of the peer's requests")
   void verdicts() {
     stats.onReply(reply(Verdict.LEADER_ALIVE, DISK), 10, 20);
     assertEquals(Optional.empty(), kind());
@@ -97,7 +101,7 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("its silence lasts since the first of the calls that were made one after another")
+  @DisplayName("A peer's silence is measured from the first of a series of failed calls")
   void silent() {
     callInVain(5);
     callInVain(70);
@@ -106,7 +110,7 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("it was not silent while nobody asked it anything")
+  @DisplayName("Time in which a peer was not called does not count as silence of that peer")
   void notAsked() {
     callInVain(5);
     callInVain(5 + MAX_GAP);
@@ -117,7 +121,9 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("it is alive if it still calls while it is silent, and not if it called before")
+  @DisplayName(
+      "A request from a peer to which calls fail is a sign of life only if it arrived after the"
+          + " failures began")
   void calls() {
     callInVain(5);
     stats.onRequest(new Sender("b", 1, DISK), "host:2", Verdict.GRANTED, 30);
@@ -138,13 +144,15 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("its round trips are unknown before the first answer")
+  @DisplayName("A peer's round-trip times are unknown before its first reply")
   void none() {
     assertEquals(Optional.empty(), trips.snapshot(0));
   }
 
   @Test
-  @DisplayName("its round trips are smoothed: each counts an eighth")
+  @DisplayName(
+      "A peer's round-trip time is a moving average in which each new sample has a weight of one"
+          + " eighth")
   void smoothed() {
     trips.record(800, SECOND);
     assertEquals(nanos(800, 800, 800), trips.snapshot(SECOND));
@@ -155,7 +163,7 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("its round trips are remembered at their worst for a minute")
+  @DisplayName("A peer's worst round-trip time is remembered for a minute")
   void worst() {
     for (long start : new long[] {-200 * SECOND, -30 * SECOND, 0, 5 * SECOND}) {
       RoundTrips fresh = new RoundTrips();
@@ -170,7 +178,9 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("names an unknown host once, whether or not the transport has said so")
+  @DisplayName(
+      "The trouble detail for an unknown host says 'unknown host' once, even if the transport's"
+          + " message already says so")
   void unknownHost() {
     for (String message : List.of("host", "unknown host host")) {
       stats.onCallFailed(new UnknownHostException(message), 5, MAX_GAP);

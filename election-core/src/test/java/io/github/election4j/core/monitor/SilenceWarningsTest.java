@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A long silence")
+@DisplayName("Warnings about silent peers and leaders")
 class SilenceWarningsTest {
 
   private static final long LONG_NANOS = Duration.ofSeconds(4).toNanos();
@@ -97,7 +97,9 @@ class SilenceWarningsTest {
   }
 
   @Test
-  @DisplayName("is one short line during a start, and a warning with each fact once if it lasts")
+  @DisplayName(
+      "A member logs one INFO line while it waits for a peer to start, and one warning for each"
+          + " problem if the wait is long")
   void warns() {
     refuseFor(SLOW - 1);
     assertEquals(List.of("Waiting for 1 of 2 members to start: b."), infos);
@@ -112,7 +114,9 @@ class SilenceWarningsTest {
   }
 
   @Test
-  @DisplayName("of a peer begins anew with each restart, and ends with 'again' if it had replied")
+  @DisplayName(
+      "The wait before a warning starts again with each restart of a peer, and a peer that returns"
+          + " is logged as 'reachable again'")
   void peerReturns() {
     lead();
     for (int restart = 0; restart < 2; restart++) {
@@ -135,7 +139,9 @@ class SilenceWarningsTest {
   }
 
   @Test
-  @DisplayName("of a peer whose requests still arrive causes the advice to move it")
+  @DisplayName(
+      "If a peer does not reply but its requests still arrive, the warning advises changing the"
+          + " peer's address")
   void peerHasMoved() {
     lead();
     refuseFor(SLOW - 1);
@@ -150,7 +156,9 @@ class SilenceWarningsTest {
   }
 
   @Test
-  @DisplayName("of a known leader causes a warning if it lasts, and ends without one")
+  @DisplayName(
+      "A follower warns once if its leader's heartbeats are missing for long, and logs at INFO when"
+          + " they arrive again")
   void leaderReturns() {
     for (int second = 0; second < SLOW + 5; second++) {
       assertEquals(second > SLOW ? 1 : 0, warnings.size());
@@ -174,7 +182,9 @@ class SilenceWarningsTest {
   }
 
   @Test
-  @DisplayName("is expected for a slow restart while the application is not ready")
+  @DisplayName(
+      "While its application is not ready, a member warns of the missing leader only after the time"
+          + " allowed for a slow restart")
   void applicationStarts() {
     health.setIneligible(Set.of(Eligibility.Reason.APPLICATION));
     replyFor(SLOW - 1);
@@ -185,7 +195,9 @@ class SilenceWarningsTest {
   }
 
   @Test
-  @DisplayName("does not call a voter reachable that has been silent since the lease ended")
+  @DisplayName(
+      "A former leader does not report a voter as reachable if the voter has been silent since the"
+          + " lease ended")
   void frozenVoter() {
     lead();
     reply();

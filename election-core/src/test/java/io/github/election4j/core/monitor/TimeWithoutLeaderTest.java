@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Of a member,")
+@DisplayName("A member's time without a leader")
 class TimeWithoutLeaderTest {
 
   private TimeWithoutLeader absence = new TimeWithoutLeader(true, 100, 0, 0);
@@ -21,7 +21,7 @@ class TimeWithoutLeaderTest {
   }
 
   @Test
-  @DisplayName("its time without a leader begins with the member")
+  @DisplayName("The time without a leader is counted from the start of the member")
   void first() {
     assertEquals(nanos(7, 7, 7), absence.snapshot(107));
     absence = absence.with(true, 110);
@@ -29,7 +29,9 @@ class TimeWithoutLeaderTest {
   }
 
   @Test
-  @DisplayName("its time without a leader is the present one, the longest, and all together")
+  @DisplayName(
+      "The time without a leader is reported as the current period, the longest period and the"
+          + " total")
   void several() {
     absence = absence.with(false, 130);
     assertEquals(nanos(0, 30, 30), absence.snapshot(500));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("An executor with a thread on demand")
+@DisplayName("An executor that starts its thread on demand")
 class OnDemandExecutorTest {
 
   private static final Duration NEVER = Duration.ofDays(1);
@@ -54,7 +54,9 @@ class OnDemandExecutorTest {
   }
 
   @Test
-  @DisplayName("runs its tasks in order, also those before a shutdown, and rejects later ones")
+  @DisplayName(
+      "An on-demand executor runs all tasks submitted before its shutdown in order, and rejects"
+          + " later tasks")
   void inOrder() throws Exception {
     OnDemandExecutor executor = executor(limiter(4, NEVER), THREADS);
     List<Integer> all = IntStream.range(0, 10_000).boxed().toList();
@@ -68,7 +70,9 @@ class OnDemandExecutorTest {
   }
 
   @Test
-  @DisplayName("runs the next task without an interrupt after one that has set it and thrown")
+  @DisplayName(
+      "If a task interrupts its thread and throws, an on-demand executor runs the next task without"
+          + " the interrupt")
   void afterFailure() throws Exception {
     OnDemandExecutor executor = executor(limiter(1, NEVER), THREADS);
     CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
@@ -82,7 +86,8 @@ class OnDemandExecutorTest {
   }
 
   @Test
-  @DisplayName("shares a limit with others")
+  @DisplayName(
+      "On-demand executors that share a ThreadLimiter run no more tasks at a time than its limit")
   void limited() {
     ThreadLimiter limiter = limiter(3, NEVER);
     Semaphore proceed = new Semaphore(0);
@@ -104,7 +109,9 @@ class OnDemandExecutorTest {
   }
 
   @Test
-  @DisplayName("runs although more others block than the limit allows")
+  @DisplayName(
+      "An on-demand executor still runs its task when more executors are blocked than the thread"
+          + " limit allows")
   void besideBlocked() throws Exception {
     ThreadLimiter limiter = limiter(2, Duration.ofMillis(1));
     Semaphore proceed = new Semaphore(0);
@@ -118,7 +125,7 @@ class OnDemandExecutorTest {
   }
 
   @Test
-  @DisplayName("keeps a task until a thread can be started")
+  @DisplayName("If no thread can be started, an on-demand executor keeps the task and tries again")
   void withoutThread() throws Exception {
     AtomicInteger attempts = new AtomicInteger();
     Executor scarce =

@@ -31,7 +31,9 @@ class SystemSchedulerTest {
   }
 
   @Test
-  @DisplayName("runs timers on a platform thread, not before their time, whatever one has thrown")
+  @DisplayName(
+      "The scheduler runs a timer on a platform thread and never early, even after another timer"
+          + " has thrown an Error")
   void timers() {
     long atNanos = System.nanoTime() + Duration.ofMillis(5).toNanos();
     scheduler.scheduleAt(
@@ -51,7 +53,8 @@ class SystemSchedulerTest {
   }
 
   @Test
-  @DisplayName("runs all that is due in one turn, so its messages leave together")
+  @DisplayName(
+      "The scheduler runs all due tasks in one turn, so that their messages are written together")
   void oneTurn() {
     int turns = 1_000;
     int single = 0;
@@ -82,7 +85,9 @@ class SystemSchedulerTest {
   }
 
   @Test
-  @DisplayName("ends a turn in time although more is due, so no message waits for long")
+  @DisplayName(
+      "The scheduler ends a long turn even if more tasks are due, so that no message is delayed for"
+          + " long")
   void boundedTurns() {
     Runnable write = () -> order.add("write");
     Runnable slow =
@@ -102,7 +107,7 @@ class SystemSchedulerTest {
   }
 
   @Test
-  @DisplayName("has one timer for all tasks of the same time")
+  @DisplayName("The scheduler uses one timer for all tasks that are due at the same time")
   void sameMoment() {
     long atNanos = System.nanoTime() + Duration.ofHours(1).toNanos();
     int others = scheduler.timerQueue().size();
@@ -113,7 +118,8 @@ class SystemSchedulerTest {
   }
 
   @Test
-  @DisplayName("lets a virtual thread set a timer without the timer's lock")
+  @DisplayName(
+      "A virtual thread can schedule a task while another thread holds the lock of the timer queue")
   void withoutTheLockOfTheTimer() throws InterruptedException {
     CountDownLatch held = new CountDownLatch(1);
     CountDownLatch brought = new CountDownLatch(1);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@DisplayName("Vote stores of the application")
+@DisplayName("Vote stores that the application provides")
 @Isolated
 @Tag("thorough")
 class ApplicationStoresTest {
@@ -61,7 +61,9 @@ class ApplicationStoresTest {
   }
 
   @Test
-  @DisplayName("add no thread for each election, and are all closed")
+  @DisplayName(
+      "Custom vote stores do not add a thread for each election, and are all closed with their"
+          + " elections")
   void threads() {
     AtomicInteger closed = new AtomicInteger();
     Store store = new Store(() -> LockSupport.parkNanos(WRITE_NANOS), closed::incrementAndGet);
@@ -70,7 +72,9 @@ class ApplicationStoresTest {
   }
 
   @Test
-  @DisplayName("that block, however many, keep no other election from starting and leading")
+  @DisplayName(
+      "A hundred blocked custom vote stores do not prevent another election from starting and"
+          + " electing a leader")
   void blocked() {
     int count = 100;
     AtomicInteger blocked = new AtomicInteger();

@@ -39,7 +39,9 @@ class BlockingDriverTest {
   }
 
   @Test
-  @DisplayName("does not delay a step, and sees a view that was published while it tested another")
+  @DisplayName(
+      "A thread in awaitView does not delay the driver, and sees a view that is published while it"
+          + " tests an earlier view")
   void slowWaiter() throws Exception {
     CountDownLatch testing = new CountDownLatch(1);
     AtomicBoolean released = new AtomicBoolean();
@@ -66,7 +68,9 @@ class BlockingDriverTest {
   }
 
   @Test
-  @DisplayName("returns at its deadline, and throws when it is interrupted")
+  @DisplayName(
+      "awaitView returns an empty result at its deadline, and throws InterruptedException if its"
+          + " thread is interrupted")
   void notForEver() throws Exception {
     assertEquals(Optional.empty(), blocking.awaitView(view -> false, after(Duration.ofMillis(1))));
     Thread.currentThread().interrupt();

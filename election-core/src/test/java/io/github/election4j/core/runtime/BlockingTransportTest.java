@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A request over a transport that blocks")
+@DisplayName("A request over a blocking transport")
 class BlockingTransportTest {
 
   private static final PeerRequest REQUEST =
@@ -90,14 +90,16 @@ class BlockingTransportTest {
   }
 
   @Test
-  @DisplayName("that is not answered has failed, and is told so once")
+  @DisplayName(
+      "If a blocking transport throws an IOException, the request is reported as failed exactly"
+          + " once")
   void unanswered() {
     call(() -> new IOException("nobody is there"));
     assertEquals("failed: nobody is there", results.getFirst());
   }
 
   @Test
-  @DisplayName("has failed whatever the transport throws")
+  @DisplayName("If a blocking transport throws an Error, the request is reported as failed")
   void whateverIsThrown() {
     call(() -> new OutOfMemoryError("no native thread, on purpose"));
     assertTrue(results.getFirst().contains("no native thread"), results::toString);

@@ -23,7 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The context of a thread")
+@DisplayName("Inheritance of thread locals and the context class loader")
 class ContextTest {
 
   private static final InheritableThreadLocal<String> TENANT = new InheritableThreadLocal<>();
@@ -45,7 +45,9 @@ class ContextTest {
   }
 
   @Test
-  @DisplayName("that registers a task reaches each run, whatever earlier runs have set")
+  @DisplayName(
+      "Each run of a task has the thread locals and class loader of the registering thread, even if"
+          + " an earlier run changed them")
   void tasks() throws Exception {
     try (InMemoryCluster cluster = Clusters.quick(1)) {
       Election member = cluster.member(Clusters.agreed(cluster).id());
@@ -70,7 +72,9 @@ class ContextTest {
   }
 
   @Test
-  @DisplayName("that registers a listener or a supplier reaches it")
+  @DisplayName(
+      "A listener or a member supplier runs with the thread locals and class loader of the thread"
+          + " that registered it")
   void listenersAndSuppliers() throws Exception {
     try (InMemoryCluster cluster = Clusters.quick(1)) {
       Election member = cluster.member(Clusters.agreed(cluster).id());
@@ -93,7 +97,9 @@ class ContextTest {
   }
 
   @Test
-  @DisplayName("that opens a vote store reaches each thread that calls it")
+  @DisplayName(
+      "Each call of a vote store runs with the thread locals and class loader of the thread that"
+          + " opened the store")
   void stores() throws Exception {
     CompletableFuture<DiskExecutor> store = new CompletableFuture<>();
     as("red", () -> store.complete(SystemPlatform.INSTANCE.newInheritingDiskExecutor()));
@@ -115,7 +121,9 @@ class ContextTest {
   }
 
   @Test
-  @DisplayName("that starts a shared thread does not reach it")
+  @DisplayName(
+      "A shared thread of the library inherits neither the thread locals nor the class loader of"
+          + " the thread that starts it")
   void sharedThreads() throws Exception {
     CompletableFuture<String> seen = new CompletableFuture<>();
     as(

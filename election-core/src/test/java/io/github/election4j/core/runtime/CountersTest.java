@@ -45,7 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("A member that is driven by hand counts exactly")
+@DisplayName("The counters of a member")
 class CountersTest {
 
   private static final Answers NONE = new Answers(0, Map.of());
@@ -92,7 +92,9 @@ class CountersTest {
   // ---- elections
 
   @Test
-  @DisplayName("an election that is begun, and one that is won; a pre-vote is none")
+  @DisplayName(
+      "A member counts the elections that it begins and wins, and does not count a pre-vote as an"
+          + " election")
   void wonElection() {
     member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE.plusNanos(2));
     assertEquals(Role.PRE_CANDIDATE, member.role());
@@ -151,13 +153,15 @@ class CountersTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("defeats")
-  @DisplayName("an election that is lost, because")
+  @DisplayName("A member counts a lost election under the reason for the defeat")
   void lostElection(String why, Defeat expected, Consumer<HandDrivenGroup> end) {
     assertLost(expected, member, end);
   }
 
   @Test
-  @DisplayName("one that ends since another founder was given other members")
+  @DisplayName(
+      "A member counts its election as interrupted if another initial member turns out to have a"
+          + " different member list")
   void foundersDiffer() {
     Configuration given = Configurations.bootstrap(PlayedPeers.MEMBERS);
     Configuration others = Configurations.bootstrap(PlayedPeers.MEMBERS.subList(1, 3));
@@ -171,7 +175,9 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName("one that is over before the member's own vote is on its disk")
+  @DisplayName(
+      "A member counts an election that ends before its own vote is durable as lost with"
+          + " BEFORE_OWN_VOTE")
   void beforeOwnVote() {
     disk.hang();
     member.beginElection();
@@ -185,7 +191,7 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName("its answers to candidates, and to those who ask whether they would be voted for")
+  @DisplayName("A member counts the votes and pre-votes that it grants and refuses")
   void votes() {
     member.ask(member.preVoteRequest("b", 1));
     member.ask(member.voteRequest("b", 1));
@@ -212,7 +218,7 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName("a leadership that another leader has handed over to it")
+  @DisplayName("A member counts a leadership that it gains by a hand-over as HANDED_OVER")
   void inherited() {
     inherit();
     member.answer("c", VoteRequest.class, Verdict.GRANTED);
@@ -221,7 +227,9 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName("one that it has gained by itself, when a hand-over to it had come to nothing")
+  @DisplayName(
+      "A member that wins an ordinary election after a failed hand-over counts the gain as"
+          + " NO_LEADER")
   void inheritedInVain() {
     inherit();
     member.fail("b", VoteRequest.class);
@@ -263,7 +271,7 @@ class CountersTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("losses")
-  @DisplayName("a leadership that is lost, because")
+  @DisplayName("A member counts a lost leadership under the reason for the loss")
   void lostLeadership(String why, Loss expected, Consumer<HandDrivenGroup> end) {
     member.lead();
     assertEquals(Map.of(), leaderships().lost());
@@ -276,7 +284,7 @@ class CountersTest {
   // ---- messages
 
   @Test
-  @DisplayName("its heartbeats: sent, answered and failed")
+  @DisplayName("A leader counts its sent, answered and failed heartbeats")
   void heartbeats() {
     member.lead();
     assertEquals(new Heartbeats(2, 0, 0, 0), member.counters().heartbeats());
@@ -288,7 +296,7 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName("the replies that it refuses")
+  @DisplayName("A member counts the replies that it refuses, by reason")
   void refusedReplies() {
     member.lead();
     Sender b = PlayedPeers.sender("b");
@@ -306,7 +314,7 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName("what the transport has counted, as that says it")
+  @DisplayName("A member's counters include the counters of its transport unchanged")
   void transport() {
     assertEquals(Map.of("connections-accepted", 3L), member.counters().messages().transport());
   }
@@ -314,7 +322,7 @@ class CountersTest {
   // ---- writes
 
   @Test
-  @DisplayName("its forced writes, and how long they take")
+  @DisplayName("A member counts its durable writes and records their durations")
   void writes() {
     Duration fsync = Duration.ofMillis(3);
     duringSave = () -> member.passUnnoticed(fsync);

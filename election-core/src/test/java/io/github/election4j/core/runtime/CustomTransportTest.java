@@ -133,7 +133,9 @@ class CustomTransportTest {
   }
 
   @Test
-  @DisplayName("warns once and reports in its health that it has jobs but no envelopes")
+  @DisplayName(
+      "A member with jobs whose transport does not support envelopes warns once and reports the"
+          + " problem in its health")
   void noEnvelopes() throws Exception {
     TransportProvider wrapping =
         new TransportProvider() {
@@ -160,7 +162,9 @@ class CustomTransportTest {
   }
 
   @Test
-  @DisplayName("warns once of unproved senders, and not of proved ones")
+  @DisplayName(
+      "A member with a custom transport warns once about unauthenticated senders, and not about"
+          + " authenticated senders")
   void unprovedSenders() throws Exception {
     Request heartbeat =
         new PeerRequest.Heartbeat(
@@ -181,7 +185,9 @@ class CustomTransportTest {
   }
 
   @Test
-  @DisplayName("refuses an unproved caller's command, and fits its report into the smallest limit")
+  @DisplayName(
+      "Over a custom transport, a member refuses an unauthenticated command, and its peer report"
+          + " fits the smallest message limit")
   void operators() throws Exception {
     try (Election election = start(direct)) {
       OrderReply refusal = (OrderReply) ask(new ControlRequest.ResetRequest());
@@ -197,7 +203,8 @@ class CustomTransportTest {
 
   @Test
   @DisplayName(
-      "accepts the longest ASCII name for a job, and refuses a name whose record cannot fit")
+      "A member with a custom transport accepts the longest ASCII job name, and rejects a name"
+          + " whose record would be too large")
   void longNames() {
     try (Election election = start(direct)) {
       election.schedule("x".repeat(256), HOURLY, run -> {});

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("What a member says of a cluster that is not well")
+@DisplayName("A member's diagnosis of an unhealthy cluster")
 class DiagnosisTest {
 
   private final InMemoryNetwork network = new InMemoryNetwork();
@@ -72,7 +72,9 @@ class DiagnosisTest {
   }
 
   @Test
-  @DisplayName("names what is missing for a quorum, and each peer, to callers of awaitLeader")
+  @DisplayName(
+      "The TimeoutException of awaitLeader states how many voters are reachable and needed, and the"
+          + " state of each peer")
   void awaitLeader() {
     Election alone = start("a");
     Await.until(
@@ -96,7 +98,9 @@ class DiagnosisTest {
 
   @Test
   @Tag("real-time")
-  @DisplayName("has no diagnosis once a quorum has started, and has not warned of the wait")
+  @DisplayName(
+      "Once a quorum has started, the leader has no diagnosis, and the first member has logged no"
+          + " warning about the wait")
   void silentPeers() throws Exception {
     Election first = start("a");
     Await.until("it misses a voter", () -> first.status().missingVoters() == 1, first::status);
@@ -122,7 +126,9 @@ class DiagnosisTest {
 
   @Test
   @Tag("real-time")
-  @DisplayName("tells a member that has moved why it hears no leader")
+  @DisplayName(
+      "A member that restarts at another address reports in its health that the leader's heartbeats"
+          + " do not reach it")
   void movedMember() throws Exception {
     for (String id : List.of("a", "b", "c")) {
       start(id, steady(id, id));
@@ -150,7 +156,9 @@ class DiagnosisTest {
   }
 
   @Test
-  @DisplayName("tells a member that joins alone that nobody has bootstrapped or added it")
+  @DisplayName(
+      "A joining member without a cluster reports how to bootstrap a cluster and how to add the"
+          + " member")
   void loneJoiner() {
     try (Election joiner =
         Election.builder("d")
@@ -167,7 +175,7 @@ class DiagnosisTest {
   }
 
   @Test
-  @DisplayName("says of a member whose disk was wiped that it has no vote")
+  @DisplayName("The leader reports a member whose state directory was wiped as OTHER_DISK")
   void wipedDisk() throws Exception {
     for (String id : List.of("a", "b", "c")) {
       start(id, calm(id, directory.resolve(id)));
@@ -184,7 +192,8 @@ class DiagnosisTest {
   }
 
   @Test
-  @DisplayName("compares the members that are given with those on record")
+  @DisplayName(
+      "A member warns if the members that it was started with differ from its stored configuration")
   void givenAndOnRecord() {
     try (Election first = sole("place-1").start()) {
       // Before its list is confirmed another one that is given counts.
@@ -212,7 +221,9 @@ class DiagnosisTest {
   }
 
   @Test
-  @DisplayName("says nothing of members that are the same, whatever their priorities")
+  @DisplayName(
+      "A member does not warn if the members that it was started with differ from the stored"
+          + " members only in priority")
   void sameMembers() throws IOException {
     try (Election first = sole("place-1").start()) {
       Await.until("it has led", first::isLeader);

@@ -49,7 +49,8 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("changes the members when two answers in a row agree")
+  @DisplayName(
+      "syncMembers changes the members when the supplier returns the same list twice in a row")
   void follows() {
     Registration following =
         election.syncMembers(
@@ -65,7 +66,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("changes nothing while the answers differ")
+  @DisplayName("syncMembers changes nothing while consecutive results of the supplier differ")
   void wavering() {
     election.syncMembers(
         () -> asked.incrementAndGet() % 2 == 0 ? List.of(SELF) : List.of(SELF, WATCHER), OFTEN);
@@ -74,7 +75,8 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("asks again when the service fails or its answer breaks a rule")
+  @DisplayName(
+      "syncMembers calls the supplier again after it has thrown or has returned an invalid list")
   void failing() {
     election.syncMembers(
         () ->
@@ -88,7 +90,9 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("asks no more when it was told so, even from within")
+  @DisplayName(
+      "syncMembers stops calling the supplier when the registration is closed, even by the supplier"
+          + " itself")
   void ended() {
     AtomicReference<Optional<Registration>> self = new AtomicReference<>(Optional.empty());
     Await.until("it leads", election::isLeader);
@@ -112,7 +116,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("must be told how often to ask")
+  @DisplayName("syncMembers rejects an interval that is zero or negative")
   void howOften() {
     for (Duration wrong : List.of(Duration.ZERO, Duration.ofMillis(-1))) {
       assertThrows(

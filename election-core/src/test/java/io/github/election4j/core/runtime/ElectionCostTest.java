@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Counts, where a benchmark has times: each hand-over to another thread waits for a processor. */
-@DisplayName("What an election costs, in threads that are woken")
+@DisplayName("The threads that an election uses")
 @Isolated("Elections of one process take turns: the thread of another one could begin this one's")
 class ElectionCostTest {
 
@@ -42,7 +42,9 @@ class ElectionCostTest {
   }
 
   @Test
-  @DisplayName("Whoever brings an answer goes on with it, and hands nothing over")
+  @DisplayName(
+      "During an election, only the timer thread, the store thread and the thread that delivers a"
+          + " reply send requests")
   void threadsOfAnElection() throws Exception {
     Watched network = new Watched();
     try (Election election = network.member().rehearse(false).start()) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** A test for each row of the table in {@link ElectionHealth}. */
-@DisplayName("A member is")
+@DisplayName("The liveness and readiness of a member")
 class ElectionHealthTest {
 
   private static final Member VOTER = Member.of("a", "place-1");
@@ -53,13 +53,13 @@ class ElectionHealthTest {
   }
 
   @Test
-  @DisplayName("live, not ready, before it is started")
+  @DisplayName("A member that has not been started is live but not ready")
   void notStarted() {
     assertHealth(true, false, "has not been started", ElectionHealth.NOT_STARTED);
   }
 
   @Test
-  @DisplayName("live, not ready, while it joins")
+  @DisplayName("A member that is waiting to join a cluster is live but not ready")
   void joining() {
     try (Election joiner = member("c").volatileVotes().joining("place-3").start()) {
       assertEquals(Condition.JOINING, joiner.health().condition());
@@ -68,7 +68,7 @@ class ElectionHealthTest {
   }
 
   @Test
-  @DisplayName("live, not ready, without a leader")
+  @DisplayName("A member without a leader is live but not ready")
   void noLeader() {
     try (Election alone = member("b").volatileVotes().member(VOTER).member(OBSERVER).start()) {
       assertEquals(Condition.NO_LEADER, alone.health().condition());
@@ -77,7 +77,7 @@ class ElectionHealthTest {
   }
 
   @Test
-  @DisplayName("live and ready as the leader and as an observer; neither when it is closed")
+  @DisplayName("A leader and its observer are live and ready, and a closed member is neither")
   void leaderAndObserver() {
     Election observer = member("b").volatileVotes().member(VOTER).member(OBSERVER).start();
     Election leader = voter().volatileVotes().start();
@@ -94,7 +94,7 @@ class ElectionHealthTest {
   }
 
   @Test
-  @DisplayName("neither live nor ready after a failure")
+  @DisplayName("A member that has failed is neither live nor ready")
   void failed() {
     TestStore disk = new TestStore();
     try (Election member =

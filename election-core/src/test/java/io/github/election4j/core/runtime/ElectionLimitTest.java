@@ -39,7 +39,9 @@ class ElectionLimitTest {
   }
 
   @Test
-  @DisplayName("refuses a start before it touches the disk, until an election is closed")
+  @DisplayName(
+      "At the limit of open elections, a start fails before it touches the disk, and succeeds after"
+          + " an election is closed")
   void start() {
     Path state = directory.resolve("c");
     List<Election> open =
@@ -59,7 +61,8 @@ class ElectionLimitTest {
   }
 
   @Test
-  @DisplayName("refuses startAll before any member starts, and counts those that are open")
+  @DisplayName(
+      "startAll starts no member if the new and the open elections together would exceed the limit")
   void startAll() {
     Election open = member("a").volatileVotes().start();
     try {
@@ -80,7 +83,8 @@ class ElectionLimitTest {
   }
 
   @Test
-  @DisplayName("holds for starts that have all passed the early check")
+  @DisplayName(
+      "The limit of open elections also holds for starts that have all passed the early check")
   void concurrentStarts() {
     List<Host> acquired = List.of(hosts.acquire(), hosts.acquire());
     assertThrows(ElectionException.class, hosts::acquire);
@@ -89,7 +93,7 @@ class ElectionLimitTest {
   }
 
   @Test
-  @DisplayName("is the documented one by default")
+  @DisplayName("By default, a process can have at most 65,535 open elections")
   void byDefault() {
     HostRegistry standard = new HostRegistry(SystemPlatform.INSTANCE);
     standard.requireRoom(65_535);

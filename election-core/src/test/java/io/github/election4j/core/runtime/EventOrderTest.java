@@ -40,7 +40,8 @@ class EventOrderTest {
   private final EventOrder.Cluster cluster = new EventOrder.Cluster();
 
   @Test
-  @DisplayName("finds nothing wrong with the life of a leader")
+  @DisplayName(
+      "The event order check accepts the normal events of a leader from its start to its stop")
   void rightOrder() {
     tell("a", STARTED, TO_LEADER, elected("a"), GAINED, LOST, STOPPED);
     assertEquals(List.of(), List.copyOf(cluster.violations));
@@ -69,7 +70,7 @@ class EventOrderTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("wrongOrders")
-  @DisplayName("finds that")
+  @DisplayName("The event order check reports an invalid sequence of events")
   void wrongOrder(String found, ElectionEvent[] events) {
     tell("a", events);
 
@@ -77,7 +78,8 @@ class EventOrderTest {
   }
 
   @Test
-  @DisplayName("finds two leaders of one term at different members")
+  @DisplayName(
+      "The event order check reports two members that announce different leaders for the same term")
   void oneLeaderATerm() {
     tell("a", STARTED, elected("a"));
     tell("b", STARTED, elected("b"));

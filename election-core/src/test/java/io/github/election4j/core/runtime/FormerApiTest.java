@@ -39,7 +39,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("A program of preview 1")
+@DisplayName("Compatibility with programs written for preview 1")
 @SuppressWarnings("deprecation")
 class FormerApiTest {
 
@@ -101,7 +101,9 @@ class FormerApiTest {
   }
 
   @Test
-  @DisplayName("elects over a transport of its own, which does not tell who speaks")
+  @DisplayName(
+      "Members elect a leader over a custom transport from preview 1, which does not identify the"
+          + " sender")
   void transport() throws Exception {
     try (InMemoryNetwork network = new InMemoryNetwork()) {
       TransportProvider former = new FormerTransport(network);
@@ -111,7 +113,9 @@ class FormerApiTest {
   }
 
   @Test
-  @DisplayName("elects with what its members have stored, whose starts were numbered by a clock")
+  @DisplayName(
+      "Members elect a leader from vote records of preview 1, whose incarnations were taken from a"
+          + " clock")
   void storedStarts(@TempDir Path directory) throws Exception {
     try (InMemoryNetwork network = new InMemoryNetwork()) {
       Leader leader =
@@ -143,7 +147,7 @@ class FormerApiTest {
   }
 
   @Test
-  @DisplayName("finds what has another name now")
+  @DisplayName("The methods of preview 1 that have since been renamed still work")
   void names(@TempDir Path directory) throws Exception {
     try (InMemoryNetwork network = new InMemoryNetwork();
         Election election =

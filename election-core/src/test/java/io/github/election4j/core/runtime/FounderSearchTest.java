@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Members that expect others")
+@DisplayName("Members that discover each other with expectMembers")
 class FounderSearchTest {
 
   private final InMemoryNetwork network = new InMemoryNetwork();
@@ -76,7 +76,9 @@ class FounderSearchTest {
   }
 
   @Test
-  @DisplayName("found one cluster when so many have appeared, and who comes later joins")
+  @DisplayName(
+      "With expectMembers, a cluster is bootstrapped once enough members are discovered, and a"
+          + " later member waits to be added")
   void appearOneByOne() {
     appear("c");
     Election b = appear("b");
@@ -97,7 +99,9 @@ class FounderSearchTest {
   }
 
   @Test
-  @DisplayName("say so when they are not among those that were found, or when nobody can be asked")
+  @DisplayName(
+      "With expectMembers, the diagnosis reports that the member is missing from the discovered"
+          + " list, or that discovery failed")
   void notAmongThem() {
     Election x = start("x", () -> List.of(Member.of("a", "a"), Member.of("b", "b")));
     Election y =
@@ -115,7 +119,9 @@ class FounderSearchTest {
   }
 
   @Test
-  @DisplayName("see two of three for a while, and another one: nobody leads before all agree")
+  @DisplayName(
+      "With expectMembers, no leader is elected while the members discover different lists, and a"
+          + " leader is elected once they agree")
   void differentPictures() {
     List<Member> abc = Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList();
     List<Member> bcd = Stream.of("b", "c", "d").map(id -> Member.of(id, id)).toList();
@@ -150,7 +156,9 @@ class FounderSearchTest {
   }
 
   @Test
-  @DisplayName("wait to be added when they start beside a cluster, even with the lowest ids")
+  @DisplayName(
+      "With expectMembers, members that start beside an existing cluster wait to be added, even if"
+          + " they have the lowest ids")
   void scaleUp() {
     Stream.of("x", "y", "z").forEach(this::appear);
     Await.until("one leads", () -> leading() == 1, members::values);

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Fills a real heap, because a planted error leaves its handler all the memory that it wants. */
-@DisplayName("After the heap was full")
+@DisplayName("Recovery from a full heap")
 @Tag("thorough")
 class FullHeapTest {
 
@@ -38,7 +38,7 @@ class FullHeapTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("a callback that ran out of memory is called again")
+  @DisplayName("A callback that ran out of memory is called again after memory has been freed")
   void calledAgain(Callback callback) throws Exception {
     Process process = OtherJvm.start(Program.class, List.of("-Xms16m", "-Xmx16m"), callback.name());
     try {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The driver, while it leads,")
+@DisplayName("The driver of a leader")
 class GroupDriverTest {
 
   private final HandDrivenGroup member = new HandDrivenGroup(new TestStore());
@@ -53,7 +53,7 @@ class GroupDriverTest {
   }
 
   @Test
-  @DisplayName("ends the leadership where it sees that the machine was suspended")
+  @DisplayName("A leader gives up its leadership when it detects that the machine was suspended")
   void suspension() {
     member.suspend();
     assertTrue(only(LeadershipLost.class).reason().contains("wall clock"));
@@ -62,7 +62,9 @@ class GroupDriverTest {
   }
 
   @Test
-  @DisplayName("tells when a lease has ended, and not when a process that stood still notices it")
+  @DisplayName(
+      "After a process pause, LeadershipLost has the time at which the lease expired, not the time"
+          + " at which that was noticed")
   void momentOfLoss() {
     member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE.multipliedBy(6));
     member.awaitEvent(LeadershipLost.class);
@@ -74,7 +76,8 @@ class GroupDriverTest {
   }
 
   @Test
-  @DisplayName("steps down if a reader has seen the lease expire before a step publishes a renewal")
+  @DisplayName(
+      "A leader steps down if a reader has seen the lease expire before a step publishes a renewal")
   void renewalAfterSeenExpiry() {
     member.pass(HandDrivenGroup.HEARTBEAT);
     Duration left = Duration.ofNanos(member.view().remainingNanos(member.nanoTime()));
@@ -92,7 +95,9 @@ class GroupDriverTest {
   }
 
   @Test
-  @DisplayName("fails the node without a step when nothing moves for lack of memory")
+  @DisplayName(
+      "A leader fails if a full heap prevents its driver from taking steps for several lease"
+          + " durations")
   void fullHeap() {
     member.platform().fillHeap();
     member.passUnnoticed(
@@ -102,7 +107,8 @@ class GroupDriverTest {
   }
 
   @Test
-  @DisplayName("fails the node, and nothing else, when an error comes from where none is expected")
+  @DisplayName(
+      "An unexpected Error in the driver fails the member, and is not thrown to the calling thread")
   void error() {
     member.platform().failNextReading();
     member.pass(Duration.ZERO);

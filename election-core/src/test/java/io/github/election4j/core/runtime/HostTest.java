@@ -70,7 +70,7 @@ class HostTest {
   }
 
   @Test
-  @DisplayName("ends an election although hundreds of others do not end")
+  @DisplayName("The host closes an election even while the closes of 200 other elections hang")
   void closesBesideMany() throws Exception {
     Host host = new Host(SystemPlatform.INSTANCE);
     CountDownLatch others = new CountDownLatch(1);
@@ -88,7 +88,9 @@ class HostTest {
   }
 
   @Test
-  @DisplayName("ends an election that has failed, and was its last user, on a thread of its own")
+  @DisplayName(
+      "After its last user has released it, the host still runs the close of a failed election on a"
+          + " separate thread")
   void closesAfterItsEnd() throws Exception {
     Host host = new Host(SystemPlatform.INSTANCE);
     host.release();
@@ -162,7 +164,9 @@ class HostTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("has two threads, however many elections there are, and ends with the last of them")
+  @DisplayName(
+      "The elections of a process share a fixed set of threads, which end when the last election is"
+          + " closed")
   void sharedByAll() throws Exception {
     try (URLClassLoader loader = loader()) {
       List<AutoCloseable> elections = new ArrayList<>();
@@ -182,7 +186,8 @@ class HostTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("is another one for each class loader that has the library")
+  @DisplayName(
+      "Each class loader that loads the library has its own host, whose threads end independently")
   void twoLoaders() throws Exception {
     try (URLClassLoader first = loader();
         URLClassLoader second = loader()) {

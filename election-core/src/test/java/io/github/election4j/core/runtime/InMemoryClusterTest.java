@@ -38,13 +38,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A cluster in memory, as a user's own test starts it,")
+@DisplayName("InMemoryCluster in a user's test")
 class InMemoryClusterTest {
 
   private static final Duration PATIENCE = Await.TIMEOUT;
 
   @Test
-  @DisplayName("elects another member when the leader is cut off: the example of the documentation")
+  @DisplayName(
+      "An InMemoryCluster elects another member when the leader is isolated, as in the documented"
+          + " example")
   void anotherMemberTakesOverWhenTheLeaderIsCutOff() throws Exception {
     try (InMemoryCluster cluster = InMemoryCluster.of(3)) {
       Leader first = cluster.awaitLeader(PATIENCE);
@@ -58,7 +60,7 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("gives a leader that has led through a heartbeat")
+  @DisplayName("InMemoryCluster.awaitLeader returns a leader that has already renewed its lease")
   void leaderThatHolds() throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Leader leader = cluster.awaitLeader(PATIENCE);
@@ -67,7 +69,9 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("tells a leader that resigns who is next, also if its lease ends meanwhile")
+  @DisplayName(
+      "resign returns the next leader even if the resigning leader's lease expires during the"
+          + " hand-over")
   void leaseEndsWhileResigning() throws Exception {
     CountDownLatch interrupted = new CountDownLatch(1);
     CountDownLatch released = new CountDownLatch(1);
@@ -95,7 +99,7 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("elects another member when the leader is stopped, or killed")
+  @DisplayName("An InMemoryCluster elects another member when the leader is stopped or crashes")
   void stopAndCrash() throws Exception {
     try (InMemoryCluster cluster = Clusters.quick(5)) {
       Leader first = cluster.awaitLeader(PATIENCE);
@@ -109,7 +113,9 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("returns to the preferred member, if the user wants that")
+  @DisplayName(
+      "With yieldAfter, the leadership of an InMemoryCluster returns to the member with the highest"
+          + " priority")
   void leadershipReturns() throws Exception {
     Duration steady = Clusters.CALM.timing().maxElectionTimeout();
     try (InMemoryCluster cluster =
@@ -131,7 +137,8 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("forgets no term when all members are restarted")
+  @DisplayName(
+      "After all members of an InMemoryCluster have restarted, the new leader has a higher term")
   void restartKeepsTheVoteRecord() throws Exception {
     try (InMemoryCluster cluster = Clusters.quick(3)) {
       Leader before = cluster.awaitLeader(PATIENCE);
@@ -149,7 +156,9 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("says how each member sees the cluster when there is no leader in time")
+  @DisplayName(
+      "If InMemoryCluster.awaitLeader times out, the exception describes the members and gives the"
+          + " seed")
   void noMajority() throws Exception {
     try (InMemoryCluster cluster = InMemoryCluster.builder().members(3).seed(77).start()) {
       cluster.crash("n2");
@@ -164,7 +173,9 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("names the members that run when one is asked for that does not")
+  @DisplayName(
+      "InMemoryCluster.member throws for a stopped member, and the message lists the running"
+          + " members")
   void unknownMember() {
     try (InMemoryCluster cluster = Clusters.calm(2)) {
       cluster.stop("n1");
@@ -176,7 +187,9 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("lets the test configure each member: settings, listeners, priorities")
+  @DisplayName(
+      "A test can configure the settings, listeners and priority of each member of an"
+          + " InMemoryCluster")
   void eachMemberIsConfigured() throws Exception {
     Map<String, BlockingQueue<ElectionEvent>> events = new ConcurrentHashMap<>();
     try (InMemoryCluster cluster =
@@ -201,7 +214,9 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("leaves nothing behind when a member cannot start, and can be described again")
+  @DisplayName(
+      "If a member of an InMemoryCluster cannot start, the start is undone, so a second attempt"
+          + " throws the same exception")
   void startFails() throws Exception {
     InMemoryCluster.Builder broken =
         InMemoryCluster.builder()
@@ -217,7 +232,8 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("refuses a member whose address is not its id")
+  @DisplayName(
+      "The builder of an InMemoryCluster rejects a member whose address differs from its id")
   void addressIsTheId() {
     assertThrows(
         IllegalArgumentException.class,
@@ -225,7 +241,7 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("ends all members with close, which may be called twice")
+  @DisplayName("InMemoryCluster.close closes all members, and can be called twice")
   void close() throws Exception {
     InMemoryCluster cluster = Clusters.calm(3);
     cluster.awaitLeader(PATIENCE);

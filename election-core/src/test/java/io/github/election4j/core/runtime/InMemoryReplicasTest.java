@@ -67,7 +67,9 @@ class InMemoryReplicasTest {
   }
 
   @Test
-  @DisplayName("elect, and admit a new process at the address of their closed leader")
+  @DisplayName(
+      "In-memory replicas elect a leader, and admit a new process at the address of that leader"
+          + " after it has closed")
   void electAndReplaceTheLeader() {
     try (InMemoryNetwork network = new InMemoryNetwork()) {
       try {
@@ -89,7 +91,9 @@ class InMemoryReplicasTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("interrupt a supplier that never returns, and elect by its next answer")
+  @DisplayName(
+      "A replica interrupts an address supplier that never returns, and becomes leader with the"
+          + " supplier's next result")
   void surviveHangingSupplier() {
     AtomicBoolean first = new AtomicBoolean(true);
     AtomicBoolean interrupted = new AtomicBoolean();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("An interrupt")
+@DisplayName("Interrupts of blocking calls")
 class InterruptTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -40,7 +40,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("ends awaitLeader, and the member goes on")
+  @DisplayName("An interrupt ends awaitLeader, and the member keeps running")
   void duringAwaitLeader() throws Exception {
     cluster = Clusters.quick(3);
     cluster.awaitLeader(PATIENCE);
@@ -55,7 +55,9 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("ends resign while a task keeps it waiting; the member leads no more")
+  @DisplayName(
+      "An interrupt ends a call of resign that waits for a task, and the member still gives up the"
+          + " leadership")
   void duringResign() throws Exception {
     cluster = Clusters.calm(3);
     Election leader = cluster.member(Clusters.agreed(cluster).id());
@@ -67,7 +69,9 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("that came before a blocking call ends it at once")
+  @DisplayName(
+      "awaitLeader throws InterruptedException at once if the thread was interrupted before the"
+          + " call")
   void beforeTheCall() throws Exception {
     cluster = Clusters.quick(3);
     Election leader = cluster.member(cluster.awaitLeader(PATIENCE).id());
@@ -86,7 +90,8 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("does not keep close from closing, and is still there afterwards")
+  @DisplayName(
+      "close on an interrupted thread still closes the member, and preserves the interrupt status")
   void duringClose() throws Exception {
     cluster = Clusters.calm(3);
     Election leader = cluster.member(Clusters.agreed(cluster).id());

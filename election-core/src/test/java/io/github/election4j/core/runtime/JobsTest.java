@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 class JobsTest {
 
   @Nested
-  @DisplayName("on a real member")
+  @DisplayName("runJobIfLeader on a real member")
   class Real extends Contract {
     @Override
     Election leaderWith(Duration grace) {
@@ -60,7 +60,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("is named by health and status while a hand-over waits for it")
+    @DisplayName(
+        "While a hand-over waits for a job of runJobIfLeader, the health and the status contain the"
+            + " job's name")
     void isNamedInHandOver() throws Exception {
       Election leader = leaderWith(Contract.LONG);
       FutureTask<Boolean> call = super.start(leader, super::work);
@@ -80,7 +82,7 @@ class JobsTest {
   }
 
   @Nested
-  @DisplayName("on a manual election")
+  @DisplayName("runJobIfLeader on a ManualElection")
   class Manual extends Contract {
     @Override
     Election leaderWith(Duration grace) {
@@ -164,7 +166,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("finishes during a hand-over, which waits for it and starts no other")
+    @DisplayName(
+        "A hand-over waits for a running job of runJobIfLeader to finish, and no other job starts"
+            + " meanwhile")
     void finishes() throws Exception {
       Election leader = leaderWith(LONG);
       FutureTask<Boolean> call = start(leader, this::work);
@@ -181,7 +185,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("is not stopped by a task that closes its own registration and then throws")
+    @DisplayName(
+        "runJobIfLeader still runs jobs after a task has closed its own registration and then"
+            + " thrown")
     void closedTaskDoesNotResign() throws Exception {
       Election leader = leaderWith(LONG);
       CompletableFuture<Registration> own = new CompletableFuture<>();
@@ -204,7 +210,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("keeps its member ineligible for as long as it hangs")
+    @DisplayName(
+        "A member is ineligible for as long as a job of runJobIfLeader hangs beyond its grace"
+            + " period")
     void hanging() {
       Election leader = leaderWith(Duration.ofMillis(10));
       start(leader, job -> finish.acquireUninterruptibly());
@@ -217,7 +225,8 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("finishes during a close, after which awaitStop returns")
+    @DisplayName(
+        "close lets a running job of runJobIfLeader finish, and awaitStop returns only afterwards")
     void finishesBeforeClose() throws Exception {
       Election leader = leaderWith(LONG);
       FutureTask<Boolean> call = start(leader, this::work);
@@ -239,7 +248,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("runs the jobs nested in it during a hand-over, also one that it has begun itself")
+    @DisplayName(
+        "A nested runJobIfLeader still runs during a hand-over, even if the outer job has begun"
+            + " that hand-over")
     void nested() throws Exception {
       Election leader = leaderWith(LONG);
       finish.release();
@@ -256,7 +267,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("is cut short near the end of its grace, and counts once through nested calls")
+    @DisplayName(
+        "Nested jobs of runJobIfLeader are interrupted near the end of the grace period, and count"
+            + " as one run cut short")
     void graceEnds() throws Exception {
       Election leader = leaderWith(Duration.ofMillis(200));
       FutureTask<Boolean> call = start(leader, outer -> leader.runJobIfLeader("in", this::work));
@@ -269,7 +282,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("is cut short at once by a loss, whatever the interrupt makes it throw")
+    @DisplayName(
+        "When the leadership is lost, runJobIfLeader throws JobCutShortException even if the"
+            + " interrupt causes an IOException")
     void loss() {
       Election leader = leaderWith(LONG);
       FutureTask<Boolean> call = start(leader, this::workOverSocket);
@@ -282,7 +297,8 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("is cut short at once by a loss during a hand-over")
+    @DisplayName(
+        "A job of runJobIfLeader is cut short at once if the leadership is lost during a hand-over")
     void lossDuringHandOver() {
       Election leader = leaderWith(LONG);
       FutureTask<Boolean> call = start(leader, this::work);
@@ -295,7 +311,8 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("that stops because isValid() is false is cut short, although it returns")
+    @DisplayName(
+        "A job of runJobIfLeader that returns because isValid() is false counts as cut short")
     void stopsEarly() {
       Election leader = leaderWith(LONG);
       FutureTask<Boolean> call =
@@ -313,7 +330,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("that fails by itself during a hand-over has failed")
+    @DisplayName(
+        "A job of runJobIfLeader that throws during a hand-over without being interrupted counts as"
+            + " failed, not as cut short")
     void failsDuringHandOver() {
       Election leader = leaderWith(LONG);
       IOException failure = new IOException("on purpose");
@@ -333,7 +352,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("in the loop of a task delays that task's interrupt until it has finished")
+    @DisplayName(
+        "If a task calls runJobIfLeader, a hand-over interrupts the task only after the job has"
+            + " finished")
     void inLoop() throws Exception {
       Election leader = leaderWith(LONG);
       leader.whileLeader(
@@ -358,7 +379,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("that is cut short leaves the interrupt to its task, which has not failed")
+    @DisplayName(
+        "If a job of runJobIfLeader inside a task is cut short, the task stays interrupted and does"
+            + " not count as failed")
     void cutShortInLoop() {
       Election leader = leaderWith(LONG);
       leader.whileLeader(
@@ -380,7 +403,8 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("that has consumed the interrupt leaves it to its task all the same")
+    @DisplayName(
+        "A task stays interrupted even if its job of runJobIfLeader has consumed the interrupt")
     void consumedInterrupt() {
       Election leader = leaderWith(LONG);
       leader.whileLeader(
@@ -399,7 +423,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("is cut short if a hand-over makes it skip a nested runIfLeader")
+    @DisplayName(
+        "A job of runJobIfLeader counts as cut short if a hand-over makes it skip a nested"
+            + " runIfLeader")
     @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
     void skipsNestedTask() {
       Election leader = leaderWith(LONG);
@@ -417,7 +443,7 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("does not start in a task whose registration was closed")
+    @DisplayName("runJobIfLeader returns false in a task whose registration has been closed")
     void closedRegistration() {
       Election leader = leaderWith(LONG);
       Registration registration =
@@ -436,7 +462,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("is still finishing when listeners learn of the loss, and no new term begins")
+    @DisplayName(
+        "Listeners receive LeadershipLost while a job of runJobIfLeader is still finishing, and the"
+            + " member cannot lead again meanwhile")
     void listenersAndNextTerm() throws Exception {
       Election leader = leaderWith(LONG);
       leader.addListener(
@@ -457,7 +485,7 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("is awaited by a close that comes during its hand-over")
+    @DisplayName("A close during a hand-over waits for the running job of runJobIfLeader")
     void closeDuringHandOver() {
       Election leader = leaderWith(LONG);
       start(leader, this::work);
@@ -479,7 +507,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("keeps failing() true until it succeeds itself")
+    @DisplayName(
+        "After a job of runJobIfLeader has failed, failing() stays true until a job with the same"
+            + " name succeeds")
     @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
     void failuresBelongToTheirJob() throws Exception {
       Election leader = leaderWith(LONG);
@@ -499,7 +529,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("differs from runIfLeader, which is interrupted at once and returns true")
+    @DisplayName(
+        "Unlike runJobIfLeader, runIfLeader is interrupted as soon as a hand-over begins, and"
+            + " returns true")
     @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
     void runIfLeader() throws Exception {
       Election leader = leaderWith(LONG);
@@ -514,7 +546,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("is like a task in that I/O which a hand-over has ended is no failure")
+    @DisplayName(
+        "An IOException caused by the interrupt of a hand-over does not count as a failure of a"
+            + " task or of runIfLeader")
     @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
     void handOverIsNoFailure() throws Exception {
       Election leader = leaderWith(LONG);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 6 rule 7: a member gives up being active before it stops listening. */
-@DisplayName("A member whose task goes on after its interrupt")
+@DisplayName("A member whose task ignores its interrupt")
 class LastActsTest {
 
   /**
@@ -137,7 +137,9 @@ class LastActsTest {
   }
 
   @Test
-  @DisplayName("listens until its lease would be over, when it is closed")
+  @DisplayName(
+      "A closed member whose task ignores the interrupt keeps listening until its lease has"
+          + " expired")
   void closed() throws Exception {
     ends(
         SHORT_LEASE,
@@ -148,7 +150,9 @@ class LastActsTest {
   }
 
   @Test
-  @DisplayName("lets its transport go only when that is so, when that has failed")
+  @DisplayName(
+      "If the transport fails while a task ignores its interrupt, the member releases the transport"
+          + " only after the lease has expired")
   void failed() throws Exception {
     ends(
         SHORT_LEASE,
@@ -161,7 +165,9 @@ class LastActsTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("has ended when its failed transport may close, although a step is stuck")
+  @DisplayName(
+      "If the transport fails while a step is stuck, the member is FAILED and its lease has expired"
+          + " before it releases the transport")
   void failedDuringStep() throws Exception {
     // The member must stay the leader, because the steps of a follower publish no view.
     ends(

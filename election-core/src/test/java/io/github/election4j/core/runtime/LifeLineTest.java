@@ -26,13 +26,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a lease lives on goes on, whatever else hangs. */
-@DisplayName("While the disk of a member hangs,")
+@DisplayName("A member whose disk hangs")
 class LifeLineTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @Test
-  @DisplayName("a leader that has lost is told: by its view, its task's interrupt, and an event")
+  @DisplayName(
+      "A leader whose disk hangs still steps down when it is isolated, interrupts its task and"
+          + " emits LeadershipLost")
   void lossIsTold() {
     Map<String, TestStore> stores = new HashMap<>();
     Map<String, Recorder> recorders = new HashMap<>();
@@ -78,7 +80,9 @@ class LifeLineTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("from its start on, it starts all the same, is warned, and ends")
+  @DisplayName(
+      "A member whose disk hangs from the beginning still starts, emits a warning, and can be"
+          + " closed")
   void hangsFromTheStart() {
     TestStore store = new TestStore();
     store.hang();

@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("When a leadership ends,")
+@DisplayName("The order of events when a leadership begins and ends")
 class LossOrderTest {
 
   private final CountDownLatch release = new CountDownLatch(1);
@@ -51,7 +51,9 @@ class LossOrderTest {
   }
 
   @Test
-  @DisplayName("its view says so first, then its tasks are interrupted, then listeners are told")
+  @DisplayName(
+      "When a leadership ends, it first becomes invalid, then its tasks are interrupted, and then"
+          + " the listeners are notified")
   void order() {
     CompletableFuture<Thread> task = new CompletableFuture<>();
     CountDownLatch running = new CountDownLatch(3);
@@ -100,7 +102,9 @@ class LossOrderTest {
   }
 
   @Test
-  @DisplayName("its loss has a later time than its gain, also if the process paused before both")
+  @DisplayName(
+      "LeadershipLost has a later time than LeadershipGained, even if the process paused before"
+          + " both events")
   void times() {
     try (HandDrivenGroup member = new HandDrivenGroup(new TestStore())) {
       member.campaign();
@@ -115,7 +119,7 @@ class LossOrderTest {
   }
 
   @Test
-  @DisplayName("and when it begins, no event has an earlier time than the one before")
+  @DisplayName("The times of the events never decrease while a member gains the leadership")
   void neverBack() {
     try (HandDrivenGroup member = new HandDrivenGroup(new TestStore())) {
       member.campaign();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@DisplayName("However many elections are held,")
+@DisplayName("Resource use over many elections")
 @Tag("thorough")
 @Isolated("it counts the threads and the heap of the process")
 class ManyElectionsTest {
@@ -42,7 +42,8 @@ class ManyElectionsTest {
   @TempDir private Path directory;
 
   @Test
-  @DisplayName("neither threads nor memory grow")
+  @DisplayName(
+      "Neither the number of threads nor the heap grows while a cluster holds many elections")
   void nothingGrows() throws Exception {
     try (InMemoryCluster cluster =
         InMemoryCluster.builder().members(3).each((id, builder) -> fast(builder)).start()) {

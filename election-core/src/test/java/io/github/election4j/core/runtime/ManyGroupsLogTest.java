@@ -31,7 +31,9 @@ class ManyGroupsLogTest {
   private static final int GROUPS = 100;
 
   @Test
-  @DisplayName("has a few lines for the start, dead peers and the close")
+  @DisplayName(
+      "A process with many groups logs fewer lines than it has groups for the start, unreachable"
+          + " peers and the close")
   void deadPeer() throws Exception {
     Process process =
         OtherJvm.start(
@@ -54,7 +56,9 @@ class ManyGroupsLogTest {
   }
 
   @Test
-  @DisplayName("merges the warnings of a founder that all groups have outgrown")
+  @DisplayName(
+      "A process with many groups merges their warnings about outdated bootstrap options into a few"
+          + " lines")
   void outgrownFounder() throws Exception {
     Process process = OtherJvm.start(OutgrownGroups.class, List.of());
     try (BufferedReader output = process.inputReader()) {

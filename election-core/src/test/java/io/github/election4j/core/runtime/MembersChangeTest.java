@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A change of the members")
+@DisplayName("A membership change")
 class MembersChangeTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -102,7 +102,8 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName("is refused by a follower, which names the leader")
+  @DisplayName(
+      "A follower refuses updateMembers with a NotLeaderException that identifies the leader")
   void onFollower() {
     Election follower = cluster.member(follower());
     Await.until("it knows the leader", () -> follower.leader().isPresent());
@@ -115,7 +116,9 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName("is reported step by step, each once when it is confirmed, and by its result")
+  @DisplayName(
+      "updateMembers returns the new members, and each step of the change is reported once when it"
+          + " is confirmed")
   void reported() throws Exception {
     cluster.join("n4");
     List<Member> inForce = leader.updateMembers(foundersAnd(ABSENT), PATIENCE);
@@ -145,7 +148,9 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName("that takes too long ends with what is in force, and the leader goes on with it")
+  @DisplayName(
+      "If updateMembers times out, the exception states the current configuration, and the leader"
+          + " continues the change")
   void late() throws Exception {
     TimeoutException late =
         assertThrows(
@@ -159,7 +164,9 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName("that is cancelled ends with what is in force, and can be asked for again")
+  @DisplayName(
+      "If updateMembers is interrupted, the exception states the current configuration, and the"
+          + " call can be repeated")
   void cancelled() throws Exception {
     FutureTask<List<Member>> change =
         new FutureTask<>(() -> leader.updateMembers(foundersAnd(ABSENT), FOR_EVER));
@@ -175,7 +182,9 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName("whose leader is lost half-way ends with what is in force; the next one finishes it")
+  @DisplayName(
+      "If the leader is lost during updateMembers, the exception states the current configuration,"
+          + " and the next leader can finish the change")
   void leaderLost() throws Exception {
     FutureTask<List<Member>> change =
         new FutureTask<>(() -> leader.updateMembers(foundersAnd(ABSENT), FOR_EVER));
@@ -205,7 +214,9 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName("that leaves out the leader is finished; it hands over and becomes an observer")
+  @DisplayName(
+      "A leader that removes itself with updateMembers completes the change, hands over and becomes"
+          + " an observer")
   void leaderRemoved() throws Exception {
     List<Member> others =
         voters("n1", "n2", "n3").stream()
@@ -221,7 +232,9 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName("adds an observer, which knows the leader and never votes, and promotes it later")
+  @DisplayName(
+      "updateMembers adds an observer that knows the leader, and can later promote it to a voter"
+          + " and demote it again")
   void observer() throws Exception {
     Election joined = cluster.join("n4");
     List<Member> inForce = leader.updateMembers(foundersAnd(ABSENT.asObserver()), PATIENCE);
@@ -237,7 +250,9 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName("makes a witness of the leader, which hands over and never leads again")
+  @DisplayName(
+      "A leader that sets its own priority to 0 with updateMembers hands over and becomes a"
+          + " follower")
   void leaderBecomesWitness() throws Exception {
     Member witness = Member.of(first.id(), first.id()).withPriority(0);
     assertTrue(leader.updateMembers(founders(witness), PATIENCE).contains(witness));
@@ -246,7 +261,8 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName("that would leave fewer voters than the minimum quorum is refused")
+  @DisplayName(
+      "updateMembers refuses a change that would leave fewer voters than the minimum quorum")
   void minimumQuorum() throws Exception {
     cluster.close();
     elect(3);
@@ -270,7 +286,8 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName("that a discovery service asks for is the matter of the leader alone")
+  @DisplayName(
+      "If all members call syncMembers, only the leader calls its supplier and changes the members")
   void followed() {
     Map<String, AtomicInteger> asked = new ConcurrentHashMap<>();
     for (Election member : cluster.members()) {

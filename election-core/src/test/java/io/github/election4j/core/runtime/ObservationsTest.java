@@ -49,7 +49,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What is noticed of a member")
+@DisplayName("The observations of a member")
 class ObservationsTest {
 
   private static final Duration BOUND = Await.TIMEOUT;
@@ -118,7 +118,8 @@ class ObservationsTest {
   }
 
   @Test
-  @DisplayName("begins with its start and ends with its end, and the observer is closed then")
+  @DisplayName(
+      "An observer receives Started as the first event and Stopped as the last, and is then closed")
   void fromStartToEnd() {
     Election first = members.get("a");
     first.close();
@@ -131,7 +132,9 @@ class ObservationsTest {
   }
 
   @Test
-  @DisplayName("is waited for by nobody but who observes it, however long that takes")
+  @DisplayName(
+      "An observer that blocks delays neither the election nor the close of its member, and"
+          + " receives the events later")
   void blocked() throws Exception {
     CountDownLatch release = new CountDownLatch(1);
     Observed late = new Observed();
@@ -162,7 +165,9 @@ class ObservationsTest {
   }
 
   @Test
-  @DisplayName("is its campaign, from the beginning to the victory, and the writes for it")
+  @DisplayName(
+      "An observer sees the beginning and the successful end of a campaign, and the durable write"
+          + " for it")
   void campaign() {
     Observed observed = observers.get(leader());
     Await.until("its gain is told", () -> gains(observed) > 0, () -> observed);
@@ -195,7 +200,7 @@ class ObservationsTest {
   }
 
   @Test
-  @DisplayName("is a hand-over, with how long nobody was active here for it")
+  @DisplayName("An observer sees a hand-over, with its duration and whether the lease was released")
   void handOver() throws Exception {
     String leader = leader();
     Observed observed = observers.get(leader);
@@ -211,7 +216,8 @@ class ObservationsTest {
   }
 
   @Test
-  @DisplayName("is that a follower hears its leader late")
+  @DisplayName(
+      "The observer of a follower receives HeartbeatLate when the leader's heartbeat is delayed")
   void late() throws Exception {
     Duration interval = Clusters.CALM.timing().heartbeatInterval();
     String leader = leader();
@@ -225,7 +231,9 @@ class ObservationsTest {
   }
 
   @Test
-  @DisplayName("is that it refuses a request, to whom and why")
+  @DisplayName(
+      "An observer receives RequestRefused, with the sender and the reason, when its member refuses"
+          + " a request")
   void refused() throws Exception {
     PeerReply reply;
     try (Transport stranger =

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Offline recovery, for a cluster that has lost its majority for good,")
+@DisplayName("Offline recovery of a cluster that has permanently lost its majority")
 class OfflineRecoveryTest {
 
   private static final long MILLISECOND = 1_000_000;
@@ -72,7 +72,8 @@ class OfflineRecoveryTest {
   }
 
   @Test
-  @DisplayName("begins an era of terms that no fencing token of the lost cluster can reach")
+  @DisplayName(
+      "Offline recovery begins a new era of terms, above all fencing tokens of the lost cluster")
   void termIsRaised() throws IOException {
     save("a");
     Recovered recovered =
@@ -92,7 +93,9 @@ class OfflineRecoveryTest {
   }
 
   @Test
-  @DisplayName("lets nobody be active while a promise of the lost cluster could last")
+  @DisplayName(
+      "Offline recovery stores the longest possible promise of the lost cluster, so that no member"
+          + " becomes active too early")
   void promiseIsRespected() throws IOException {
     save("a");
     List<Member> alone = List.of(Member.of("a", "h:1"));
@@ -105,7 +108,8 @@ class OfflineRecoveryTest {
   }
 
   @Test
-  @DisplayName("gives survivors with the same members the same configuration")
+  @DisplayName(
+      "Offline recovery with the same member list gives all survivors the same configuration")
   void survivorsAgree(@TempDir Path other) throws IOException {
     save("a");
     try (FileVoteStore store = FileVoteStore.open(other, "g", "b")) {
@@ -120,7 +124,9 @@ class OfflineRecoveryTest {
   }
 
   @Test
-  @DisplayName("is ended by no interrupt, nor is a start, and neither loses it")
+  @DisplayName(
+      "Offline recovery and a start both complete on an interrupted thread, and preserve the"
+          + " interrupt status")
   void interrupted() throws Exception {
     List<Member> alone = List.of(Member.of("a", "a"));
     try (InMemoryNetwork network = new InMemoryNetwork()) {
@@ -144,7 +150,9 @@ class OfflineRecoveryTest {
   }
 
   @Test
-  @DisplayName("refuses members that leave out the owner of the directory, and says who that is")
+  @DisplayName(
+      "Offline recovery refuses a member list without the owner of the state directory, and the"
+          + " message gives the owner's id")
   void ownerMustStay() throws IOException {
     save("a");
     VoteRecord before = load("a");
@@ -159,7 +167,7 @@ class OfflineRecoveryTest {
   }
 
   @Test
-  @DisplayName("refuses a directory that is in use, and one without a record")
+  @DisplayName("Offline recovery refuses a state directory that is in use or has no vote record")
   void directoryMustBeFreeAndUsed() throws IOException {
     List<Member> alone = List.of(Member.of("a", "h:1"));
     ConfigurationException blank =
@@ -180,7 +188,9 @@ class OfflineRecoveryTest {
   }
 
   @Test
-  @DisplayName("works on the last term there is, if a person names the era, and says so if not")
+  @DisplayName(
+      "Offline recovery of a record with the highest possible term is refused, unless the operator"
+          + " specifies the era")
   void lastTerm() throws IOException {
     List<Member> alone = List.of(Member.of("a", "h:1"));
     spoil(WireLimits.MAX_TERM, record("a").configuration(), 150 * MILLISECOND);
@@ -201,7 +211,7 @@ class OfflineRecoveryTest {
 
   @ParameterizedTest
   @ValueSource(ints = {-1, 0, ElectionRecovery.LAST_ERA + 1})
-  @DisplayName("refuses an era that no recovery can begin")
+  @DisplayName("Offline recovery refuses an era that is out of range")
   void noEra(int era) throws IOException {
     save("a");
     List<Member> alone = List.of(Member.of("a", "h:1"));
@@ -213,13 +223,14 @@ class OfflineRecoveryTest {
   }
 
   @Test
-  @DisplayName("knows the last era that the machine knows")
+  @DisplayName("ElectionRecovery.LAST_ERA equals the last era of the state machine")
   void lastEra() {
     assertEquals(Recovery.LAST_ERA, ElectionRecovery.LAST_ERA);
   }
 
   @Test
-  @DisplayName("skips a group whose first start failed before it had a record")
+  @DisplayName(
+      "Offline recovery skips a group whose first start failed before a vote record was saved")
   void failedFirstStart() throws IOException {
     FileVoteStore.open(directory, "failed", "a").close();
     List<Member> alone = List.of(Member.of("a", "h:1"));
@@ -232,7 +243,8 @@ class OfflineRecoveryTest {
 
   @Test
   @DisplayName(
-      "ranks the members for each of several groups, and keeps given priorities and witnesses")
+      "Offline recovery of several groups ranks the members for each group, and keeps explicit"
+          + " priorities and witnesses")
   void ranks() throws IOException {
     List<String> groups = List.of("g1", "g2", "g3", "g4");
     for (String group : groups) {

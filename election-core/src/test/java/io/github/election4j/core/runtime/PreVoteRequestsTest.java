@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 class PreVoteRequestsTest {
 
   @Test
-  @DisplayName("is sent again only when the first one has failed")
+  @DisplayName(
+      "A pre-candidate sends another pre-vote request to a peer only after the previous request has"
+          + " failed")
   void askedOnce() {
     try (HandDrivenGroup member = new HandDrivenGroup(new TestStore())) {
       member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE.plusNanos(2));
@@ -35,7 +37,9 @@ class PreVoteRequestsTest {
   }
 
   @Test
-  @DisplayName("that waits for a permit does not postpone the timer of a member that was elected")
+  @DisplayName(
+      "A pre-vote that is still waiting for a campaign permit does not delay the heartbeats of a"
+          + " member that has been elected")
   void electedMeanwhile() {
     try (HandDrivenGroup member = new HandDrivenGroup(new NonBlockingVoteStore.Volatile())) {
       DriverParts.occupyAllCampaigns(member.parts().host().environment(), "b", "c");

@@ -16,12 +16,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("A change that a leader of term 7 has left to 'b' is abandoned")
+@DisplayName("A membership change that a leader has passed to its successor")
 class ProposalTest {
 
   @ParameterizedTest
   @CsvSource({"b, 8, false", "c, 8, true", "b, 9, true", "a, 7, false"})
-  @DisplayName("when another leads the next term, or anybody a later one")
+  @DisplayName(
+      "A membership change passed to a successor is abandoned if another member leads the next"
+          + " term, or any member leads a later term")
   void abandoned(String leader, long term, boolean abandoned) {
     NodeView view =
         new NodeView(

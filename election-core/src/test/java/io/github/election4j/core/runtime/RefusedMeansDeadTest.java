@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 6 rule 7: what a refusal proves, the user states. */
-@DisplayName("A member whose transport reports that the leader's host refuses")
+@DisplayName("A follower whose leader's host refuses connections")
 class RefusedMeansDeadTest {
 
   private static final long START_OF_B = 5;
@@ -58,7 +58,9 @@ class RefusedMeansDeadTest {
   }
 
   @Test
-  @DisplayName("campaigns at once if its user has stated what that proves, of the start that leads")
+  @DisplayName(
+      "With refusedMeansDead, a follower campaigns at once if a connection to the leader's current"
+          + " incarnation is refused")
   void stated() throws Exception {
     try (Election election = following(true)) {
       transport.handler().refused("b", START_OF_B - 1);
@@ -71,7 +73,9 @@ class RefusedMeansDeadTest {
   }
 
   @Test
-  @DisplayName("makes nothing of it otherwise")
+  @DisplayName(
+      "Without refusedMeansDead, a follower does not treat a refused connection as proof that the"
+          + " leader is dead")
   void notStated() throws Exception {
     try (Election election = following(false)) {
       transport.handler().refused("b", START_OF_B);

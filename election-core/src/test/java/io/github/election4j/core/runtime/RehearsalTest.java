@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 6 rule 8. */
-@DisplayName("A process")
+@DisplayName("The rehearsal of elections")
 class RehearsalTest {
 
   private static final Member SELF = Member.of("a", "a");
@@ -129,7 +129,9 @@ class RehearsalTest {
   }
 
   @Test
-  @DisplayName("rehearses elections when a leader is known, and its program hears nothing")
+  @DisplayName(
+      "A process rehearses elections once, after a leader is known, and the application's listener"
+          + " receives no events from them")
   void rehearses() {
     prepare(() -> {});
     parts.blocking().start(true);
@@ -152,7 +154,7 @@ class RehearsalTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("does not rehearse if it must not")
+  @DisplayName("A process does not rehearse elections if the rehearsal is disabled")
   void doesNot() {
     HostRegistry hosts = new HostRegistry(SystemPlatform.INSTANCE);
     try (Election member = new CoreElectionEngine(hosts).start(plan(users(false)))) {
@@ -164,7 +166,9 @@ class RehearsalTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("leaves the rehearsal to another member if this one ends before a leader is known")
+  @DisplayName(
+      "A member that closes before a leader is known leaves the rehearsal to another member of the"
+          + " process")
   void leftToAnother() {
     prepare(() -> {});
     parts.blocking().submit(new Input.CloseRequested());
@@ -174,7 +178,7 @@ class RehearsalTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("stops when an election of its own begins")
+  @DisplayName("A rehearsal stops when the real member begins an election")
   void stops() {
     prepare(() -> parts.blocking().submit(new Input.ResetRequested()));
     parts.blocking().start(true);
@@ -185,7 +189,7 @@ class RehearsalTest {
   }
 
   @Test
-  @DisplayName("ends a rehearsal whose members never agree, and nobody's recordings tell of it")
+  @DisplayName("A rehearsal whose members never elect a leader ends at its time limit")
   void endsWithoutAnElection() {
     ElectionEngine deaf =
         new Watched(() -> {}) {
@@ -205,7 +209,7 @@ class RehearsalTest {
   }
 
   @Test
-  @DisplayName("closes its member without waiting for a rehearsal that hangs")
+  @DisplayName("A member closes without waiting for a rehearsal that hangs")
   void closes() throws InterruptedException {
     CountDownLatch hangs = new CountDownLatch(1);
     CountDownLatch goesOn = new CountDownLatch(1);

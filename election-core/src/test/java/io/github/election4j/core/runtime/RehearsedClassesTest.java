@@ -28,7 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Design, section 6 rule 8. Counted are classes that are loaded, and call sites that are linked
  * when they are first met: those of lambdas and of type switches.
  */
-@DisplayName("Between the loss of a leader and the next one's gain")
+@DisplayName("Class loading during a failover")
 @Tag("thorough")
 @Isolated("a busy machine cuts a rehearsal short")
 class RehearsedClassesTest {
@@ -43,7 +43,9 @@ class RehearsedClassesTest {
   @TempDir private Path directory;
 
   @Test
-  @DisplayName("a process that has rehearsed loads no class of the library, and links none of it")
+  @DisplayName(
+      "After a rehearsal, a failover loads no class of the library and links none of its call"
+          + " sites")
   void rehearsed(TestReporter reporter) throws Exception {
     List<String> met = met(true);
     reporter.publishEntry("met after a rehearsal", met.toString());
@@ -51,7 +53,9 @@ class RehearsedClassesTest {
   }
 
   @Test
-  @DisplayName("one that has not meets dozens, so that this test sees what it looks for")
+  @DisplayName(
+      "Without a rehearsal, a failover loads or links dozens of the library's classes and call"
+          + " sites, so the measurement works")
   void notRehearsed(TestReporter reporter) throws Exception {
     List<String> met = met(false);
     long ours = met.stream().filter(RehearsedClassesTest::isOurs).count();

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("While the transport repeats heartbeats,")
+@DisplayName("Heartbeats that the transport repeats")
 class RepeatedHeartbeatTest {
 
   private final HandDrivenGroup member = new HandDrivenGroup(new TestStore());
@@ -55,7 +55,7 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a follower waits for its leader from the latest repetition on")
+  @DisplayName("A follower counts its election timeout from the latest repeated heartbeat")
   void follower() {
     Repeated heartbeat = follow();
     for (int beat = 0; beat < 20; beat++) {
@@ -74,7 +74,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a follower refuses a pre-vote by the latest of them, and goes on with them")
+  @DisplayName(
+      "A follower refuses a pre-vote because of a recent repeated heartbeat, and the repetition"
+          + " continues")
   void preVote() {
     Repeated heartbeat = follow();
     member.passUnnoticed(HandDrivenGroup.HEARTBEAT.multipliedBy(9));
@@ -88,7 +90,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a follower ends the repetition before it takes anything that may change its answer")
+  @DisplayName(
+      "A follower ends the repetition of heartbeats before it handles a vote request, which could"
+          + " change its reply")
   void otherInput() {
     Repeated heartbeat = follow();
     member.passUnnoticed(HandDrivenGroup.HEARTBEAT.multipliedBy(9));
@@ -102,7 +106,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a pre-vote ends them if it comes from the leader, or brings a newer configuration")
+  @DisplayName(
+      "A pre-vote ends the repetition of heartbeats if it comes from the leader or carries a newer"
+          + " configuration")
   void preVoteWithNews() {
     Repeated first = follow();
     member.ask(member.preVoteRequest("b", 8));
@@ -114,7 +120,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("no other request stands, whatever its sender asks for")
+  @DisplayName(
+      "A follower replies to a pre-vote only once, even if the transport offers to repeat the"
+          + " reply")
   void onlyHeartbeats() {
     Repeated question = new Repeated();
     member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE);
@@ -127,7 +135,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a follower goes on with them when another peer than its leader is lost")
+  @DisplayName(
+      "A follower ends the repetition of heartbeats when it suspects its leader, but not when it"
+          + " loses another peer")
   void otherPeerIsLost() {
     Repeated heartbeat = follow();
 
@@ -140,7 +150,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a leader sends none itself, and its lease lasts from the latest repetition on")
+  @DisplayName(
+      "While the transport repeats heartbeats, the leader sends none itself, and each repeated"
+          + " reply renews its lease")
   void leader() {
     member.lead();
     ReplyReceiver toPeer = member.repeatTo("b", ended::incrementAndGet);
@@ -159,7 +171,8 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a leader keeps its lease when the only repetition ends after a long time")
+  @DisplayName(
+      "A leader keeps its lease when its only repetition of heartbeats ends after a long time")
   void leaderGoesOn() {
     member.lead();
     ReplyReceiver toPeer = member.repeatTo("b", ended::incrementAndGet);
@@ -175,7 +188,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a leader owes a heartbeat to each other peer, unless that is gone and was called")
+  @DisplayName(
+      "While heartbeats to one peer are repeated, a leader keeps calling another peer, unless it is"
+          + " suspected and a call has failed")
   void otherPeer() {
     member.lead();
     ReplyReceiver toB = member.repeatTo("b", ended::incrementAndGet);
@@ -203,7 +218,8 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a leader ends all repetitions before it sends a change of members to the first")
+  @DisplayName(
+      "A leader ends all repetitions of heartbeats before it sends a membership change to any peer")
   void membersChange() {
     List<Long> sentBeforeEnd = new CopyOnWriteArrayList<>();
     member.lead();
@@ -222,7 +238,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a leader notices the end of a repetition that comes before its beginning")
+  @DisplayName(
+      "A leader resumes plain heartbeats if the transport reports the end of a repetition before"
+          + " its beginning")
   void endBeforeBeginning() {
     member.lead();
     member.repeatTo("b", ReplyReceiver::repliesNoMore, () -> {});
@@ -234,7 +252,7 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a leader ends the repetition with its lease")
+  @DisplayName("A leader ends the repetition of heartbeats when its lease expires")
   void leaseEnds() {
     member.lead();
     member.repeatTo("b", ended::incrementAndGet);
@@ -247,7 +265,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("an observer renews no lease while its promotion is being written")
+  @DisplayName(
+      "The repeated replies of an observer do not renew the lease while the observer's promotion is"
+          + " being written")
   void promotionOnSlowDisk() {
     TestStore disk = new TestStore();
     List<Member> promoted = new ArrayList<>(PlayedPeers.MEMBERS);
@@ -277,7 +297,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a sole voter sends its observer heartbeats again after a stall has ended them")
+  @DisplayName(
+      "A sole voter sends plain heartbeats to its observer again after a stall has ended their"
+          + " repetition")
   void soleVoterAfterStall() {
     Configuration members = bootstrappedWith(PlayedPeers.MEMBERS.subList(0, 2), Set.of("b"));
     try (HandDrivenGroup leader = new HandDrivenGroup(new TestStore(), members)) {
@@ -301,7 +323,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a follower ends the repetition before a postponed timer, too")
+  @DisplayName(
+      "A follower also ends the repetition of heartbeats before it handles a postponed election"
+          + " timer")
   void postponedTimer() {
     follow();
     DriverParts.occupyAllCampaigns(member.parts().host().environment(), "b", "c");
@@ -325,7 +349,8 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a beat that races with the end of one repetition does not count for the next")
+  @DisplayName(
+      "A beat that races with the end of one repetition does not count for the next repetition")
   void lateBeatOfEndedRepetition() {
     Repeated first = follow();
     member.hear(member.heartbeat("b", 7));
@@ -352,7 +377,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a heartbeat that carries a configuration is not repeated, and later ones are")
+  @DisplayName(
+      "A heartbeat that carries a configuration is not repeated, but later heartbeats without a"
+          + " configuration are")
   void heartbeatWithConfiguration() {
     member.lead();
     member.repeatTo("b", ended::incrementAndGet);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The addresses are those of the in-memory network. On loopback they count as this machine's. */
-@DisplayName("A replica whose list names another address of its machine")
+@DisplayName("A replica whose list contains another address of its machine")
 class ReplicaMoverTest {
 
   private static final String FIRST = "127.0.0.1:1";
@@ -82,7 +82,9 @@ class ReplicaMoverTest {
   }
 
   @Test
-  @DisplayName("moves there, frees its address, and keeps its tasks, listeners and waiting calls")
+  @DisplayName(
+      "A replica moves to the listed address of its machine, frees its old address, and keeps its"
+          + " tasks, listeners and waiting calls")
   void moves() throws Exception {
     CompletableFuture<List<String>> published = new CompletableFuture<>();
     CompletableFuture<Void> ran = new CompletableFuture<>();
@@ -108,7 +110,9 @@ class ReplicaMoverTest {
   }
 
   @Test
-  @DisplayName("passes over an address that is in use, and does not wait for the staleness")
+  @DisplayName(
+      "A moving replica skips a listed address that is in use, and takes the next address without"
+          + " waiting for the staleness")
   void takesAFreeAddress() throws Exception {
     Transport other = occupy(SECOND);
     Election replica =
@@ -122,7 +126,9 @@ class ReplicaMoverTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("stays while the only such address is in use, and moves when it is free")
+  @DisplayName(
+      "A replica stays at its address while the only listed address of its machine is in use, and"
+          + " moves when that address is free")
   void waitsForTheAddress() throws Exception {
     Transport other = occupy(SECOND);
     Election replica = start(replica(count -> List.of(count == 0 ? FIRST : SECOND)));
@@ -137,7 +143,8 @@ class ReplicaMoverTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("does not follow answers that alternate")
+  @DisplayName(
+      "A replica does not move if its lookups alternate between two addresses of its machine")
   void doesNotFlap() {
     List<String> seen = new CopyOnWriteArrayList<>();
     CompletableFuture<Election> started = new CompletableFuture<>();
@@ -156,7 +163,7 @@ class ReplicaMoverTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("stays at an address that the user has set")
+  @DisplayName("A replica does not move away from an address that was set with replicaAddress")
   void keepsAChosenAddress() {
     Election replica = start(replica(count -> List.of(SECOND)).replicaAddress(FIRST));
     awaitLookups(3);
@@ -167,7 +174,9 @@ class ReplicaMoverTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("stays while it has a cluster")
+  @DisplayName(
+      "A replica that belongs to a cluster does not move, even if its list changes to another"
+          + " address of its machine")
   void keepsItsCluster() {
     CompletableFuture<List<String>> later = new CompletableFuture<>();
     Election replica = start(replica(count -> later.getNow(List.of(FIRST))));
@@ -181,7 +190,7 @@ class ReplicaMoverTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("begins its bootstrap wait again")
+  @DisplayName("A replica that has moved to another address begins its bootstrap delay again")
   void waitsAgain() throws Exception {
     Duration staleness = Duration.ofMillis(1500);
     AtomicLong listedNanos = new AtomicLong();

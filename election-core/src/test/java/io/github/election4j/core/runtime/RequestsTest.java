@@ -54,7 +54,7 @@ import java.util.function.BiFunction;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A member that is asked over its transport")
+@DisplayName("Requests that a member receives over its transport")
 class RequestsTest {
 
   private static final Origin HERE = new Origin("127.0.0.1:50000", true, new Speaker.Anonymous());
@@ -104,7 +104,7 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("tells its status to anyone")
+  @DisplayName("A member answers a status request from any caller")
   void tellsStatus() throws Exception {
     try (Election election = leading()) {
       StatusReply reply = status(FAR);
@@ -119,7 +119,9 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("tells nobody what members are known by, and strangers not where they are")
+  @DisplayName(
+      "A status reply contains no identities, and contains addresses only for local callers and"
+          + " authenticated operators")
   void keepsToItself() throws Exception {
     try (Election election = leading()) {
       assertTrue(election.isLeader());
@@ -135,7 +137,9 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("tells those only how it sees the others whose orders it takes: it tells addresses")
+  @DisplayName(
+      "A member sends its peer report, which contains addresses, only to callers that may send"
+          + " commands")
   void tellsOfPeers() throws Exception {
     try (Election alone = member("a", "b").start()) {
       PeersReply reply =
@@ -149,7 +153,7 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("takes orders from its own machine only, unless something else was chosen")
+  @DisplayName("By default, a member accepts commands only from its own machine")
   void loopbackOnly() throws Exception {
     try (Election election = leading()) {
       for (ControlRequest order : ORDERS) {
@@ -166,7 +170,9 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("takes orders of those who have proved to be operators, or of nobody, if so chosen")
+  @DisplayName(
+      "A member accepts commands only from authenticated operators with AllowAdmin.TLS, and from"
+          + " nobody with AllowAdmin.NONE")
   void otherChoices() throws Exception {
     for (AllowAdmin chosen : List.of(AllowAdmin.TLS, AllowAdmin.NONE)) {
       try (Election election = member("a").allowAdmin(chosen).start()) {
@@ -181,7 +187,9 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("takes an envelope only from the member that it names, with that member's identity")
+  @DisplayName(
+      "A member accepts an envelope only if the caller is the envelope's sender and presents that"
+          + " sender's identity")
   void envelopes() {
     try (Election election = leading()) {
       String self = election.status().memberId();
@@ -204,7 +212,8 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("resigns, and answers when the next leader is known")
+  @DisplayName(
+      "A leader that receives a resign request resigns, and replies once the next leader is known")
   void resigns() throws Exception {
     try (Election election = leading()) {
       long term = election.status().term();
@@ -216,7 +225,9 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("says why it does not hand over to a stranger, and goes on leading")
+  @DisplayName(
+      "A leader refuses a transfer request for an unknown member with the reason, and keeps"
+          + " leading")
   void transferToStranger() throws Exception {
     try (Election election = leading()) {
       OrderReply reply = order(new TransferRequest("nobody"), HERE);
@@ -227,7 +238,9 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("changes the members, one after another, and says what is in force")
+  @DisplayName(
+      "A leader carries out a request to update the members, and its reply lists the resulting"
+          + " members")
   void updatesMembers() throws Exception {
     try (Election election = leading()) {
       OrderReply reply =
@@ -246,7 +259,8 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("does not change members that somebody else has changed since the operator looked")
+  @DisplayName(
+      "A leader refuses a request to update the members that is based on an outdated configuration")
   void outdatedChange() throws Exception {
     try (Election election = leading()) {
       List<ConfigurationMember> alone = List.of(new ConfigurationMember("a", "a", 1, true, 0));
@@ -267,7 +281,7 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("refuses what only a leader can do while it does not lead")
+  @DisplayName("A member that does not lead answers resign and transfer requests with NOT_LEADER")
   void notLeading() throws Exception {
     try (Election election = member("a", "b", "c").start()) {
       for (ControlRequest order : List.of(new ResignRequest(), new TransferRequest("b"))) {
@@ -281,7 +295,9 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("answers a peer, and refuses it when it is closed or has failed")
+  @DisplayName(
+      "A member answers a peer's request while it runs, and refuses the request after it has failed"
+          + " or closed")
   void answersPeers() throws Exception {
     TestStore store = new TestStore();
     Election election =
@@ -304,7 +320,8 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("takes a peer's request from nobody but that peer")
+  @DisplayName(
+      "A member refuses a request in a peer's name if the transport reports a different caller")
   void whoSpeaks() throws Exception {
     try (Election election = leading()) {
       PreVoteRequest request = preVoteOf("b", status(HERE).configuration());
@@ -322,7 +339,7 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("counts what it refuses to peers, by the reason")
+  @DisplayName("A member counts the peer requests that it refuses, by reason")
   void countsRefusals() throws Exception {
     try (Election election = leading()) {
       PreVoteRequest request = preVoteOf("b", status(HERE).configuration());

@@ -68,7 +68,9 @@ final class RetirementTest {
   }
 
   @Test
-  @DisplayName("removes closed groups while others run, and nothing if one of them is open")
+  @DisplayName(
+      "Election.retire removes closed groups while other groups run, and removes nothing if a given"
+          + " group is open")
   void besideOthers() {
     Path state = folder.resolve("a");
     assertEquals(List.of(), Election.groupsOnRecord(state));
@@ -89,7 +91,7 @@ final class RetirementTest {
   }
 
   @Test
-  @DisplayName("lets the terms of a name that returns start again")
+  @DisplayName("A group that starts again after Election.retire begins at term 1")
   void termsStartAgain() {
     for (int round = 0; round < 2; round++) {
       try (Election election = start("a", "g", "a")) {
@@ -101,7 +103,9 @@ final class RetirementTest {
   }
 
   @Test
-  @DisplayName("Design 5: leaves a member without a vote among peers that have their old records")
+  @DisplayName(
+      "Design 5: a member that returns after Election.retire has no vote among peers that kept"
+          + " their old records")
   void retiredMemberHasNoVote() throws Exception {
     Election keepsDirectoryOpen = start("b", "other", "b");
     do {
@@ -135,7 +139,9 @@ final class RetirementTest {
   }
 
   @Test
-  @DisplayName("makes a member that returns to its old peers name its state directory in a warning")
+  @DisplayName(
+      "A member that returns to its old peers after Election.retire warns that it has no vote, and"
+          + " gives its state directory")
   void warningNamesDirectory() {
     Election a = start("a", "g", "a", "b", "c");
     Election b = start("b", "g", "a", "b", "c");

@@ -68,7 +68,9 @@ class RunIfLeaderTest {
   }
 
   @Test
-  @DisplayName("happens on the caller's thread with the term, on the running leader alone")
+  @DisplayName(
+      "runIfLeader runs its task only on the active leader, on the caller's thread and with the"
+          + " current term")
   void onlyOnTheLeader() throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Leader leader = Clusters.agreed(cluster);
@@ -87,7 +89,9 @@ class RunIfLeaderTest {
   }
 
   @Test
-  @DisplayName("that fails throws to its caller, and counts once also through nested calls")
+  @DisplayName(
+      "runIfLeader throws the task's exception to the caller, and counts one failure even for"
+          + " nested calls")
   void fails() throws Exception {
     try (InMemoryCluster cluster = Clusters.quick(1)) {
       Election leader = leader(cluster);
@@ -110,7 +114,9 @@ class RunIfLeaderTest {
   }
 
   @Test
-  @DisplayName("may resign or close, also nested, and leaves no interrupt")
+  @DisplayName(
+      "A task of runIfLeader can resign or close its member, even in a nested call, and the caller"
+          + " is not left interrupted")
   void endsItsLeadership() throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Election first = leader(cluster);
@@ -137,7 +143,8 @@ class RunIfLeaderTest {
   }
 
   @Test
-  @DisplayName("holds back the release of a hand-over until all concurrent runs have returned")
+  @DisplayName(
+      "A hand-over releases the lease only after all concurrent calls of runIfLeader have returned")
   void handOverWaits() throws Exception {
     try (HandDrivenGroup group = new HandDrivenGroup(new TestStore())) {
       group.lead();
@@ -159,7 +166,9 @@ class RunIfLeaderTest {
   }
 
   @Test
-  @DisplayName("that overruns is reported, and keeps the port of a closed member open")
+  @DisplayName(
+      "A task of runIfLeader that overruns its grace period is reported, and keeps the port of a"
+          + " closed member open")
   void overruns() throws Exception {
     try (HandDrivenGroup group = new HandDrivenGroup(new TestStore())) {
       group.lead();
@@ -178,7 +187,9 @@ class RunIfLeaderTest {
   }
 
   @Test
-  @DisplayName("overlaps none of another member, and leaves no interrupt, while leaders hand over")
+  @DisplayName(
+      "During repeated hand-overs, tasks of runIfLeader on different members never overlap, and no"
+          + " caller is left interrupted")
   void stress() throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       AtomicBoolean stop = new AtomicBoolean();

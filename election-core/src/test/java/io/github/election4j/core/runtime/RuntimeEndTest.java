@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** However and whenever a member ends, all of it ends. */
-@DisplayName("A member ends")
+@DisplayName("The close and the failure of a member")
 class RuntimeEndTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -77,7 +77,8 @@ class RuntimeEndTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("at any instant of an election, with every request hanging")
+  @DisplayName(
+      "A member can be closed at any moment of an election, even while all its requests hang")
   void atAnyInstant() {
     HangingTransport transport = new HangingTransport();
     SplittableRandom random = new SplittableRandom(42);
@@ -93,7 +94,7 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("when it is closed from a listener, which is told the rest afterwards")
+  @DisplayName("A listener can close its own member, and then still receives the remaining events")
   void closedFromListener() {
     AtomicReference<Optional<Election>> self = new AtomicReference<>(Optional.empty());
     Recorder recorder = new Recorder();
@@ -115,7 +116,7 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("when it is closed from a task, which does not wait for itself")
+  @DisplayName("A task can close its own member, and close does not wait for that task")
   void closedFromTask() {
     CountDownLatch returned = new CountDownLatch(1);
     Election election = member(new HangingTransport(), "from-task").start();
@@ -130,7 +131,7 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("when close returns, however little of its time it has had a processor for")
+  @DisplayName("A member is closed when close returns, even with a close timeout of 1 ms")
   void hasty() {
     for (int i = 0; i < 10; i++) {
       Election election =
@@ -145,7 +146,7 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("once, however often and from however many threads it is closed")
+  @DisplayName("A member that is closed several times and from several threads emits Stopped once")
   void closedByMany() throws Exception {
     Recorder recorder = new Recorder();
     Election election = member(new HangingTransport(), "many").listener(recorder).start();
@@ -162,7 +163,9 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("within the close timeout although a listener and a task ignore everything")
+  @DisplayName(
+      "close returns within the close timeout even if a listener and a task ignore their"
+          + " interrupts")
   void stubbornUserCode() {
     CountDownLatch release = new CountDownLatch(1);
     Recorder recorder = new Recorder();
@@ -194,7 +197,7 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("within the close timeout although its storage does not come back")
+  @DisplayName("close returns within the close timeout even if the vote store hangs")
   void hangingStore() {
     TestStore store = new TestStore();
     Election election =
@@ -224,7 +227,7 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("by failing when its vote cannot be made durable, and the process goes on")
+  @DisplayName("A member fails if its vote cannot be made durable, and the process keeps running")
   void failingStore() {
     TestStore store = new TestStore();
     Recorder recorder = new Recorder();
@@ -261,7 +264,7 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("before it begins, with nothing left open, when its first record cannot be saved")
+  @DisplayName("If the first vote record cannot be saved, the start fails and leaves nothing open")
   void failingStoreAtStart() {
     TestStore store = new TestStore();
     store.fail();
@@ -277,7 +280,7 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("and no interrupt of a caller ever reaches the thread that saves its votes")
+  @DisplayName("An interrupt of a caller never reaches the thread that saves the member's votes")
   void interruptsDoNotReachTheStore() {
     TestStore store = new TestStore();
     try (Election election =
@@ -300,7 +303,9 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("and tells those who use it afterwards that it is closed")
+  @DisplayName(
+      "A closed member reports no leader, and its operations throw an IllegalStateException that"
+          + " says it is closed")
   void afterClose() {
     Election election = member(new HangingTransport(), "after").start();
     election.close();
@@ -325,7 +330,9 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("a start throws the error of its transport, and closes the transport")
+  @DisplayName(
+      "If the transport throws an Error during the start, start rethrows the Error and closes the"
+          + " transport")
   void errorAtStart() {
     HangingTransport broken = new HangingTransport();
     broken.failOnPeers(new NoClassDefFoundError("on purpose"));

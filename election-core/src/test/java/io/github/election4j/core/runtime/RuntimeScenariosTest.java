@@ -33,7 +33,7 @@ class RuntimeScenariosTest {
   private static final Duration PATIENCE = Await.TIMEOUT;
 
   @Test
-  @DisplayName("Resigning on a follower is refused with the name of the leader")
+  @DisplayName("A follower refuses resign with an exception that identifies the leader")
   void resignOnFollower() {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Leader leader = Clusters.agreed(cluster);
@@ -47,7 +47,8 @@ class RuntimeScenariosTest {
   }
 
   @Test
-  @DisplayName("A transfer to a member that does not answer is refused, and the leader goes on")
+  @DisplayName(
+      "A transfer to a member that does not answer is refused, and the leader keeps leading")
   void transferToSilentMember() {
     Map<String, Recorder> recorders = new ConcurrentHashMap<>();
     try (InMemoryCluster cluster = Clusters.calm(3, recorders)) {
@@ -76,7 +77,9 @@ class RuntimeScenariosTest {
   }
 
   @Test
-  @DisplayName("A transfer to the leader itself is done already: repeating one does no harm")
+  @DisplayName(
+      "A transfer to the current leader succeeds without a change, so a transfer can safely be"
+          + " repeated")
   void transferToTheLeader() throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Leader leader = Clusters.agreed(cluster);
@@ -88,7 +91,8 @@ class RuntimeScenariosTest {
 
   @Test
   @DisplayName(
-      "A change to members whom nobody could reach or name is refused, and changes nothing")
+      "updateMembers refuses a member with an invalid id or an empty or duplicate address, and"
+          + " changes nothing")
   void unusableMembers() {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Election leader = cluster.member(Clusters.agreed(cluster).id());
@@ -107,7 +111,7 @@ class RuntimeScenariosTest {
   }
 
   @Test
-  @DisplayName("A member that is reset forgets its leader, and follows it again when it hears it")
+  @DisplayName("A follower that is reset follows the same leader again")
   void reset() {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Leader leader = Clusters.agreed(cluster);

@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the seed; when, is up to the threads, so that a seed that fails here may pass the next time: run
  * it more than once.
  */
-@DisplayName("Under stress, the runtime")
+@DisplayName("The runtime under stress")
 @Tag("thorough")
 @Isolated("on a busy machine nobody leads for long")
 class RuntimeStressTest {
@@ -71,7 +71,9 @@ class RuntimeStressTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  @DisplayName("keeps events in order and one leader at a time, and elects when left alone")
+  @DisplayName(
+      "Under random disturbances, events stay in order, at most one leader is active, and a leader"
+          + " is elected afterwards")
   void survives(long seed) throws Exception {
     Random random = new Random(seed);
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

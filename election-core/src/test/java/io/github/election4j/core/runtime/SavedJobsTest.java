@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("After a restart of all persistent members,")
+@DisplayName("Job records after a restart of all persistent members")
 class SavedJobsTest {
 
   private final Instant tick = Instant.now().minusSeconds(60);
@@ -72,7 +72,9 @@ class SavedJobsTest {
 
   @ParameterizedTest(name = "with {0} members")
   @ValueSource(ints = {1, 3})
-  @DisplayName("a finished run is listed, and atLeastOnceWithin does not repeat it")
+  @DisplayName(
+      "After all persistent members have restarted, a finished run is still listed, and"
+          + " atLeastOnceWithin does not repeat it")
   void finishedRun(int size) {
     live(size);
     // A stall may have interrupted the first run, which was then repeated.
@@ -83,7 +85,9 @@ class SavedJobsTest {
   }
 
   @Test
-  @DisplayName("a member whose file cannot be read or replaced still runs its jobs")
+  @DisplayName(
+      "A restarted member still runs its jobs if its file of job records cannot be read or"
+          + " replaced")
   void unusableFile() throws IOException {
     live(1);
     Path file = directory.resolve("a/owner-jobs");

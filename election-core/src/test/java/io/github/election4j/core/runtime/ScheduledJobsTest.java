@@ -54,7 +54,7 @@ class ScheduledJobsTest {
   private static final Schedule OFTEN = Schedule.fixedDelay(Duration.ofMillis(1));
 
   @Nested
-  @DisplayName("on a real member")
+  @DisplayName("A scheduled job on a real member")
   class Real extends Contract {
 
     private Election leader(Consumer<ElectionBuilder> settings) {
@@ -73,7 +73,9 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("has a longer default grace than a task, and so has the close")
+    @DisplayName(
+        "A scheduled job has a longer default grace period than a task, and lengthens the default"
+            + " close timeout")
     void defaultGrace() throws Exception {
       Election leader = leader(member -> {});
       DefaultElection member = (DefaultElection) leader;
@@ -188,7 +190,9 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("gets no more grace than the settings allow")
+    @DisplayName(
+        "Scheduling a job does not lengthen the close timeout if taskGrace or closeTimeout is set"
+            + " explicitly")
     void givenGrace() {
       for (Consumer<ElectionBuilder> settings :
           List.<Consumer<ElectionBuilder>>of(
@@ -201,7 +205,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("whose function blocks does not stop the steps of its member")
+    @DisplayName("A leader can still hand over while the function of a job's Schedule blocks")
     void blockingFunction() throws Exception {
       Election leader = leaderWith(Duration.ZERO);
       AtomicInteger calls = new AtomicInteger();
@@ -222,7 +226,7 @@ class ScheduledJobsTest {
   }
 
   @Nested
-  @DisplayName("on a manual election")
+  @DisplayName("A scheduled job on a ManualElection")
   class Manual extends Contract {
 
     @Override
@@ -233,7 +237,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("with a fixed delay runs at the start of each leadership")
+    @DisplayName("A scheduled job with a fixed delay runs at the start of each leadership")
     void eachLeadership() {
       ManualElection election = leaderWith(LONG);
       List<Long> terms = new CopyOnWriteArrayList<>();
@@ -288,7 +292,8 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("knows its term and its tick, and runs no tick twice")
+    @DisplayName(
+        "Each run of a scheduled job has the leader's term and its tick, and no tick runs twice")
     void ticks() {
       Election leader = leaderWith(LONG);
       List<ScheduledRun> runs = new CopyOnWriteArrayList<>();
@@ -303,7 +308,8 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("finishes in a hand-over, while a poller continues")
+    @DisplayName(
+        "A hand-over lets a long scheduled job finish, and a frequent job keeps running meanwhile")
     void handOver() throws Exception {
       Election leader = leaderWith(LONG);
       AtomicInteger polls = new AtomicInteger();
@@ -342,19 +348,22 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("keeps its ticks while a hand-over waits for runJobIfLeader")
+    @DisplayName("A job with a fixed rate keeps running while a hand-over waits for runJobIfLeader")
     void ticksBesideCall() throws Exception {
       assertContinuesBesideCall(Schedule.every(Duration.ofMillis(20)));
     }
 
     @Test
-    @DisplayName("keeps polling while a hand-over waits for runJobIfLeader")
+    @DisplayName(
+        "A job with a fixed delay keeps running while a hand-over waits for runJobIfLeader")
     void pollsBesideCall() throws Exception {
       assertContinuesBesideCall(OFTEN);
     }
 
     @Test
-    @DisplayName("has the class loader and the thread locals of its registration, as a task has")
+    @DisplayName(
+        "Like a task, a scheduled job has the class loader and the thread locals of the thread that"
+            + " registered it")
     void context() throws Exception {
       Election leader = leaderWith(LONG);
       InheritableThreadLocal<String> tenant = new InheritableThreadLocal<>();
@@ -378,7 +387,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("is reported by health() after a failure")
+    @DisplayName("health() reports the failure of a scheduled job, and the member stays ready")
     void failureInHealth() {
       Election leader = leaderWith(LONG);
 
@@ -397,7 +406,9 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("is interrupted near the end of the grace, and counted once")
+    @DisplayName(
+        "In a hand-over, a scheduled job is interrupted near the end of the grace period, and"
+            + " counts as one run cut short")
     void overrunsTheGrace() {
       Election leader = leaderWith(Duration.ofMillis(100));
       ScheduledRun report = startReport(leader);
@@ -411,7 +422,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("is interrupted at once if the lease is lost")
+    @DisplayName("A scheduled job is interrupted at once if the lease is lost")
     void lostLease() {
       Election leader = leaderWith(LONG);
       ScheduledRun report = startReport(leader);
@@ -424,7 +435,8 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("continues after an exception, which is counted")
+    @DisplayName(
+        "A scheduled job runs again after it has thrown an exception, and the failure is counted")
     void fails() {
       Election leader = leaderWith(LONG);
       AtomicInteger runs = new AtomicInteger();
@@ -444,7 +456,8 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("is interrupted when its registration is closed, which frees its name")
+    @DisplayName(
+        "Closing the registration of a scheduled job interrupts its run and frees its name")
     void closesItsRegistration() {
       Election leader = leaderWith(LONG);
       CompletableFuture<ScheduledRun> started = new CompletableFuture<>();
@@ -460,7 +473,9 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("is not overlapped by a call with its name, which otherwise counts as its run")
+    @DisplayName(
+        "runJobIfLeader with a scheduled job's name is skipped while that job runs, and otherwise"
+            + " counts as a run of the job")
     void runByHand() throws Exception {
       Election leader = leaderWith(LONG);
       startReport(leader);
@@ -485,7 +500,9 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("never overlaps calls with its name, and may guard itself with that name")
+    @DisplayName(
+        "A scheduled job never overlaps runJobIfLeader calls with its name, and can make such a"
+            + " call itself")
     void racesWithCalls() throws Exception {
       Election leader = leaderWith(LONG);
       AtomicInteger open = new AtomicInteger();
@@ -517,7 +534,9 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("waits for a call with its name that began before its registration")
+    @DisplayName(
+        "A scheduled job waits for a runJobIfLeader call with its name that began before the job"
+            + " was registered")
     void registeredDuringCall() throws Exception {
       Election leader = leaderWith(LONG);
       CompletableFuture<Boolean> overlapped = new CompletableFuture<>();
@@ -539,7 +558,8 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("that is closed and registered again does not overlap its earlier run")
+    @DisplayName(
+        "A scheduled job that is closed and registered again does not overlap its earlier run")
     void replaced() throws Exception {
       Election leader = leaderWith(LONG);
       Registration first = leader.schedule("job", ONCE, run -> finish.acquireUninterruptibly());
@@ -561,7 +581,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("has a thread whose name ends with the job's")
+    @DisplayName("The name of a scheduled job's thread ends with the job's name")
     void threadName() {
       CompletableFuture<String> name = new CompletableFuture<>();
 
@@ -573,7 +593,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("may close its own election")
+    @DisplayName("A scheduled job can close its own election")
     void closesItsElection() {
       Election leader = leaderWith(LONG);
       leader.schedule("job", ONCE, run -> leader.close());
@@ -583,7 +603,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("waits for none of a thousand other jobs")
+    @DisplayName("A thousand scheduled jobs can run at the same time")
     void manyJobs() {
       Election leader = leaderWith(LONG);
       Set<Integer> running = ConcurrentHashMap.newKeySet();

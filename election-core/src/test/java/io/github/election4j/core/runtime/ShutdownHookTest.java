@@ -20,11 +20,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-@DisplayName("With a shutdown hook")
+@DisplayName("The shutdown hook")
 class ShutdownHookTest {
 
   @Test
-  @DisplayName("a process that is asked to end gives up its leadership and tells its listeners all")
+  @DisplayName(
+      "On SIGTERM, the shutdown hook gives up the leadership, and the listeners receive all events"
+          + " up to Stopped")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void handsOver() throws Exception {
     Process process = OtherJvm.start(ShutdownProcess.class, List.of());
@@ -46,7 +48,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  @DisplayName("a member that is closed takes its hook away")
+  @DisplayName("Closing a member removes its shutdown hook")
   void hookIsRemoved() {
     Election election = ShutdownProcess.member().start();
     Thread hook = ((DefaultElection) election).shutdown().hook().orElseThrow();
@@ -56,7 +58,9 @@ class ShutdownHookTest {
   }
 
   @Test
-  @DisplayName("a process that is asked to end while its member closes waits for that")
+  @DisplayName(
+      "The shutdown hook stays registered while its member closes, so that an exiting process waits"
+          + " for the close")
   void hookStaysUntilTheEnd() throws Exception {
     Election election = ShutdownProcess.member().start();
     Thread hook = ((DefaultElection) election).shutdown().hook().orElseThrow();

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("After SIGTERM,")
+@DisplayName("Logging after SIGTERM")
 @Execution(ExecutionMode.SAME_THREAD) // Many JVMs at once would starve the other tests.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
 class ShutdownLogTest {
@@ -64,7 +64,7 @@ class ShutdownLogTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("the library's hook logs each line of the close once")
+  @DisplayName("After SIGTERM, a close by the library's shutdown hook logs each line once")
   void hookOfTheLibrary() throws Exception {
     List<String> lines = terminate(Hook.OF_LIBRARY, logging(CONSOLE));
     assertCount(1, HAND_OVER, lines);
@@ -74,7 +74,9 @@ class ShutdownLogTest {
 
   @Test
   @Tag("real-time")
-  @DisplayName("a close in the program's hook is logged, and no other logger is changed")
+  @DisplayName(
+      "After SIGTERM, a close by the application's own shutdown hook is logged, and the"
+          + " application's loggers are not changed")
   void ownHook() throws Exception {
     List<String> lines = terminate(Hook.OWN, logging(CONSOLE));
     assertCount(1, HAND_OVER, lines);
@@ -86,7 +88,7 @@ class ShutdownLogTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("the configured levels still apply")
+  @DisplayName("After SIGTERM, the configured log levels still apply")
   void levels() throws Exception {
     List<String> lines =
         terminate(
@@ -100,7 +102,8 @@ class ShutdownLogTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("the lines for a file that the JDK has closed go to standard error")
+  @DisplayName(
+      "After SIGTERM, log lines for a file that the JDK has already closed go to standard error")
   void closedFile() throws Exception {
     String file = "java.util.logging.FileHandler.pattern=" + folder.resolve("log");
     assertCount(
@@ -109,7 +112,9 @@ class ShutdownLogTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("a log with a file and the console has each line once on the console")
+  @DisplayName(
+      "After SIGTERM, a log with a file handler and a console handler writes each line to the"
+          + " console once")
   void closedFileAndConsole() throws Exception {
     String file = "java.util.logging.FileHandler.pattern=" + folder.resolve("log");
     assertCount(
@@ -122,14 +127,16 @@ class ShutdownLogTest {
   @ValueSource(booleans = {true, false})
   @Tag("thorough")
   @DisplayName(
-      "a subclass of StreamHandler loses no line and doubles none, whether or not it closes")
+      "After SIGTERM, a subclass of StreamHandler neither loses nor duplicates a line, whether or"
+          + " not it closes its stream")
   void streamHandler(boolean closes) throws Exception {
     assertCount(1, HAND_OVER, terminate(Hook.OWN, logging(CONSOLE), "-Dcloses=" + closes));
   }
 
   @Test
   @Tag("thorough")
-  @DisplayName("a runtime without java.logging logs the close too")
+  @DisplayName(
+      "After SIGTERM, the close is logged even in a runtime without the java.logging module")
   void withoutJavaLogging() throws Exception {
     List<String> lines = terminate(Hook.OF_LIBRARY, "--limit-modules=java.base");
     assertCount(1, HAND_OVER, lines);
@@ -139,7 +146,7 @@ class ShutdownLogTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("a logger that blocks prevents neither the hand-over nor the exit")
+  @DisplayName("After SIGTERM, a logger that blocks prevents neither the hand-over nor the exit")
   void blockedLogger() throws Exception {
     List<String> lines = terminate(Hook.OWN_WITH_BLOCKED_LOGGER, logging(CONSOLE));
     assertCount(0, HAND_OVER, lines);

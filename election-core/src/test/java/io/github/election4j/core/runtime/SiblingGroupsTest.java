@@ -66,7 +66,9 @@ class SiblingGroupsTest {
   }
 
   @Test
-  @DisplayName("rank the members of syncMembers, so that a new member is preferred in its share")
+  @DisplayName(
+      "With several groups at one address, syncMembers ranks the members for each group, including"
+          + " a new member")
   void syncRanks() {
     List<Member> supplied = members("a", "b", "d");
     for (String group : GROUPS) {
@@ -99,7 +101,9 @@ class SiblingGroupsTest {
   }
 
   @Test
-  @DisplayName("rank the founders of expectMembers, and keep a witness")
+  @DisplayName(
+      "With several groups at one address, expectMembers ranks the initial members for each group,"
+          + " and keeps a witness")
   void searchRanks() {
     List<Member> founders = members("a", "b", "w");
     // The witness starts last, so no group is bootstrapped before its siblings search.
@@ -118,7 +122,9 @@ class SiblingGroupsTest {
   }
 
   @Test
-  @DisplayName("keep witnesses, explicit priorities and an even assignment")
+  @DisplayName(
+      "The ranking of synchronized members keeps witnesses, explicit priorities and an even"
+          + " assignment of the groups")
   void keepsPriorities() {
     List<Member> inForce =
         List.of(member("a").withPriority(9), member("b").withPriority(0), member("c"));
@@ -138,7 +144,9 @@ class SiblingGroupsTest {
   }
 
   @Test
-  @DisplayName("are several only with different names, and change a limited number at a time")
+  @DisplayName(
+      "Groups at one address count as siblings only if their names differ, and only a limited"
+          + " number change their members at a time")
   void limitsChanges() throws InterruptedException {
     SiblingGroups siblings = SiblingGroups.join("one", "x", "sibling-x");
     assertFalse(SiblingGroups.join("one", "x", "sibling-x").areSeveral());

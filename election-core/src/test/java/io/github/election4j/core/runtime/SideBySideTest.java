@@ -47,7 +47,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("Elections of many groups, whose members share a state directory each,")
+@DisplayName("Elections of many groups that share state directories")
 class SideBySideTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -101,7 +101,9 @@ class SideBySideTest {
   }
 
   @Test
-  @DisplayName("elect a leader each, and remember their terms after the end of all")
+  @DisplayName(
+      "Groups that share a state directory each elect a leader, and continue with higher terms"
+          + " after all have restarted")
   void electAndRemember() throws Exception {
     List<Election> elections = startAll();
     List<Leader> first = leaders(elections);
@@ -115,7 +117,7 @@ class SideBySideTest {
   }
 
   @Test
-  @DisplayName("do not start at all if one of them cannot")
+  @DisplayName("If one election of startAll cannot start, none of the elections is left running")
   void allOrNone() throws Exception {
     List<ElectionBuilder> twice = Stream.of(0, 1, 0).map(group -> member("a", group, ALL)).toList();
     ElectionException refused =
@@ -127,7 +129,8 @@ class SideBySideTest {
   }
 
   @Test
-  @DisplayName("leave no trace if the description of the last one has a fault")
+  @DisplayName(
+      "startAll creates no state directory if the settings of its last election are invalid")
   void checkedFirst() {
     List<ElectionBuilder> members =
         List.of(member("a", 0, ALL), member("a", 1, ALL).minimumQuorum(4));
@@ -138,7 +141,7 @@ class SideBySideTest {
   }
 
   @Test
-  @DisplayName("end side by side: no end waits for another one")
+  @DisplayName("closeAll closes the elections concurrently, so that no close waits for another")
   void endTogether() throws Exception {
     CountDownLatch running = new CountDownLatch(GROUPS);
     CyclicBarrier allInterrupted = new CyclicBarrier(GROUPS);
@@ -231,7 +234,9 @@ class SideBySideTest {
   }
 
   @Test
-  @DisplayName("send the heartbeats of all leaders in one turn, so they can leave together")
+  @DisplayName(
+      "The leaders of many groups in one process send their heartbeats in the same turn, so that"
+          + " they can be written together")
   void beatTogether() {
     CountedBeats beats = new CountedBeats();
     List<Election> elections =

@@ -36,13 +36,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@DisplayName("While the JDK's scheduler of virtual threads has no carrier left,")
+@DisplayName("A process whose virtual threads have no free carrier thread")
 @Tag("real-time")
 @Isolated("a lease must outlast what takes the carriers alone")
 class StarvedTest {
 
   @Test
-  @DisplayName("the leader leads on: platform threads do what its lease lives on")
+  @DisplayName(
+      "A leader keeps its lease while no carrier thread is free for virtual threads, because"
+          + " platform threads renew the lease")
   void leadsOn() throws Exception {
     Process process =
         OtherJvm.start(

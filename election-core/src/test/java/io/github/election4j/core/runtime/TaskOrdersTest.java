@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A task that hands over from within")
+@DisplayName("A task that begins a hand-over itself")
 class TaskOrdersTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -56,7 +56,9 @@ class TaskOrdersTest {
   }
 
   @Test
-  @DisplayName("returns from resign, is interrupted, and another member leads")
+  @DisplayName(
+      "When a task calls resign, the call returns, the task is interrupted, and another member"
+          + " becomes leader")
   void resigns() throws Exception {
     Leader before = Clusters.agreed(cluster);
     Election leader = cluster.member(before.id());
@@ -66,7 +68,9 @@ class TaskOrdersTest {
   }
 
   @Test
-  @DisplayName("returns from transferTo, is interrupted, and the one that it named leads")
+  @DisplayName(
+      "When a task calls transferTo, the call returns, the task is interrupted, and the given"
+          + " member becomes leader")
   void transfers() throws Exception {
     Leader before = Clusters.agreed(cluster);
     Election leader = cluster.member(before.id());
@@ -78,7 +82,9 @@ class TaskOrdersTest {
   }
 
   @Test
-  @DisplayName("that cannot, is told why, and its member goes on leading")
+  @DisplayName(
+      "When a task calls transferTo with an unknown member, the call throws and the leadership"
+          + " stays valid")
   void refused() throws Exception {
     Leader before = Clusters.agreed(cluster);
     Election leader = cluster.member(before.id());
@@ -96,7 +102,9 @@ class TaskOrdersTest {
   }
 
   @Test
-  @DisplayName("is told at once when its member does not lead any more")
+  @DisplayName(
+      "A task that tries to hand over after its member has lost the leadership gets a"
+          + " NotLeaderException")
   void notLeading() throws Exception {
     Leader before = Clusters.agreed(cluster);
     Election leader = cluster.member(before.id());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A program")
+@DisplayName("Calls from an application")
 class UserCallsTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -40,7 +40,9 @@ class UserCallsTest {
   }
 
   @Test
-  @DisplayName("may wait for longer than there are nanoseconds, and for less than none")
+  @DisplayName(
+      "awaitLeader accepts a timeout that overflows a long in nanoseconds, whether positive or"
+          + " negative")
   void extremeDurations() throws Exception {
     try (Election election = only().start()) {
       assertTrue(election.awaitLeader(Duration.ofSeconds(Long.MAX_VALUE)).term() > 0);
@@ -50,7 +52,8 @@ class UserCallsTest {
 
   @Test
   @DisplayName(
-      "runs its tasks and listeners on virtual threads, or platform threads if it wants to")
+      "Tasks and listeners run on virtual threads by default, and on platform threads with"
+          + " platformThreads()")
   void kindOfThreads() throws Exception {
     assertTrue(bodiesAreVirtual(only(), true));
     assertTrue(bodiesAreVirtual(only().platformThreads(), false));
@@ -79,7 +82,8 @@ class UserCallsTest {
   }
 
   @Test
-  @DisplayName("learns in a task that is interrupted whether it hands over or has lost")
+  @DisplayName(
+      "In a task that a close has interrupted, isHandingOver() is true and isValid() is false")
   void handingOver() throws Exception {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch ended = new CountDownLatch(1);

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("FileVoteStore keeps the contract of a vote store")
+@DisplayName("FileVoteStore satisfies the contract of a vote store")
 final class FileVoteStoreContractTest extends DurableVoteStoreContract {
 
   @TempDir private Path directory;

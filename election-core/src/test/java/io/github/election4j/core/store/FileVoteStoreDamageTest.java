@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("FileVoteStore: what a crash or a broken disk can leave behind")
+@DisplayName("FileVoteStore after a crash or disk damage")
 final class FileVoteStoreDamageTest {
 
   private static final int SECTOR = 512;
@@ -39,7 +39,7 @@ final class FileVoteStoreDamageTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("a save that is torn at any byte leaves the record before it")
+  @DisplayName("If a save is torn at any byte, FileVoteStore loads the previous record")
   void tornAtEachByte() throws Exception {
     saveAll(record(1), record(2));
     byte[] before = Files.readAllBytes(file());
@@ -56,7 +56,8 @@ final class FileVoteStoreDamageTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("a first save that is torn at any byte leaves a store that nothing was saved in")
+  @DisplayName(
+      "If the first save is torn at any byte, FileVoteStore is empty when it is opened again")
   void tornFirstSave() throws Exception {
     saveAll();
     byte[] fresh = Files.readAllBytes(file());
@@ -72,7 +73,8 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("a first save that is torn in its second half has happened")
+  @DisplayName(
+      "If the first save is torn only in its second write, FileVoteStore loads the saved record")
   void tornSecondHalfOfFirstSave() throws Exception {
     FileVoteStore store = open();
     faults.tearWrite(1, 40);
@@ -82,7 +84,8 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("once a record was saved, no damage to one slot makes the store empty")
+  @DisplayName(
+      "After the first save, FileVoteStore still loads the record if either slot is damaged")
   void oneBadSlotIsNeverEmpty() throws Exception {
     saveAll(record(1));
     for (int slot = 0; slot < 2; slot++) {
@@ -94,7 +97,7 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("a single flipped bit anywhere in a slot is noticed")
+  @DisplayName("A single flipped bit anywhere in a slot of the vote file is detected")
   void flippedBits() throws Exception {
     byte[] slot = save(3, record(1));
     for (int bit = 0; bit < 8 * slot.length; bit++) {
@@ -106,7 +109,9 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("both slots damaged: refused, and the message says what to do")
+  @DisplayName(
+      "FileVoteStore refuses a file in which both slots are damaged, and the message gives the"
+          + " remedy")
   void bothSlotsBad() throws Exception {
     saveAll(record(1), record(2));
     flip(20);
@@ -116,7 +121,9 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("an empty, shortened, lengthened or zeroed file is damage, not a new store")
+  @DisplayName(
+      "FileVoteStore refuses an empty, truncated, lengthened or zeroed file as damaged, instead of"
+          + " treating it as new")
   void wrongSizes() throws Exception {
     saveAll(record(1));
     byte[] original = Files.readAllBytes(file());
@@ -129,7 +136,9 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("a slot that a later save should have replaced is damage: a write was lost")
+  @DisplayName(
+      "FileVoteStore refuses a file as damaged if the sequence numbers of its slots are not"
+          + " consecutive, because a write was lost")
   void lostWrite() throws Exception {
     saveAll(record(1), record(2));
     byte[] older = Files.readAllBytes(file());
@@ -141,7 +150,7 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("a slot in the place of the other one is not taken")
+  @DisplayName("FileVoteStore refuses a file whose two slots are swapped")
   void swappedSlots() throws Exception {
     saveAll(record(1), record(2));
     byte[] bytes = Files.readAllBytes(file());
@@ -152,7 +161,8 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("a record of a newer release is refused as such")
+  @DisplayName(
+      "FileVoteStore refuses a record in a newer format, and reports that a newer release wrote it")
   void newerFormat() throws Exception {
     saveAll(record(1));
     byte[] slot = save(3, record(1));
@@ -167,7 +177,9 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("a full disk fails the save, and each later one, and keeps the record before it")
+  @DisplayName(
+      "On a full disk, a save and all later saves of FileVoteStore fail, and the previous record is"
+          + " kept")
   void fullDisk() throws Exception {
     saveAll(record(1));
     FileVoteStore store = open();
@@ -182,7 +194,9 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("a save that could not be forced has failed, whichever record is found later")
+  @DisplayName(
+      "After a failed fsync, the save and later saves fail, and FileVoteStore reopens with either"
+          + " the old or the new record")
   void failedForce() throws Exception {
     saveAll(record(1));
     FileVoteStore store = open();
@@ -194,7 +208,8 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("a record that was read from the cache alone is on the device before the next save")
+  @DisplayName(
+      "FileVoteStore makes a record that was only in the page cache durable before the next save")
   void powerLossAfterFailedForce() throws Exception {
     saveAll(record(1), record(2));
     failToSave(record(3), () -> faults.failForces(true));
@@ -205,7 +220,7 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("an open that is torn leaves the newest record as it was")
+  @DisplayName("A write that is torn while FileVoteStore opens leaves the newest record intact")
   void tornOpen() throws Exception {
     saveAll(record(1), record(2));
     for (int bytes = 0; bytes < SECTOR; bytes += SECTOR / 8) {
@@ -218,7 +233,9 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("a crash while the file is made leaves nothing, and the next start makes it anew")
+  @DisplayName(
+      "A crash while the vote file is being created leaves no vote file, and the next start creates"
+          + " it again")
   void crashDuringCreation() throws Exception {
     for (int bytes = 0; bytes < VoteSlots.MIN_FILE_SIZE; bytes += 50_000) {
       faults.tearNextWrite(bytes);
@@ -233,7 +250,7 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("an open that fails leaves no file open and no lock behind")
+  @DisplayName("If FileVoteStore fails to open, it leaves no file open and holds no lock")
   void failedOpenLeavesNothing() throws Exception {
     saveAll(record(1), record(2));
     byte[] original = Files.readAllBytes(file());

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("FileVoteStore: other users, links, and what vanishes")
+@DisplayName("FileVoteStore: permissions, symbolic links and deleted files")
 final class FileVoteStorePrivacyTest {
 
   @TempDir private Path folder;
@@ -40,7 +40,8 @@ final class FileVoteStorePrivacyTest {
   }
 
   @Test
-  @DisplayName("a directory that was left open, and its files, are closed to other users")
+  @DisplayName(
+      "FileVoteStore removes other users' permissions from its state directory and its files")
   void tightens() throws Exception {
     save(1);
     setMode(state, "rwxrwxrwx");
@@ -55,7 +56,9 @@ final class FileVoteStorePrivacyTest {
   }
 
   @Test
-  @DisplayName("a directory that holds other things is left alone if only this user may write")
+  @DisplayName(
+      "FileVoteStore keeps the permissions of a directory that contains other files if only the"
+          + " owner can write to it")
   void sharedForReading() throws Exception {
     Files.createDirectories(state);
     Files.createFile(state.resolve("notes.txt"));
@@ -66,7 +69,8 @@ final class FileVoteStorePrivacyTest {
   }
 
   @Test
-  @DisplayName("a directory that holds other things is refused if others may write")
+  @DisplayName(
+      "FileVoteStore refuses a directory that contains other files if other users can write to it")
   void sharedForWriting() throws Exception {
     Files.createDirectories(state);
     Files.createFile(state.resolve("notes.txt"));
@@ -77,7 +81,9 @@ final class FileVoteStorePrivacyTest {
   }
 
   @Test
-  @DisplayName("a symbolic link in place of the directory is refused, and its target named")
+  @DisplayName(
+      "FileVoteStore refuses a state directory that is a symbolic link, and the message gives the"
+          + " link's target")
   void directoryIsALink() throws Exception {
     save(1);
     Path real = Files.move(state, folder.resolve("real"));
@@ -90,7 +96,7 @@ final class FileVoteStorePrivacyTest {
   }
 
   @Test
-  @DisplayName("a symbolic link further up in the path is nobody's business here")
+  @DisplayName("FileVoteStore accepts a symbolic link among the parents of the state directory")
   void linkAbove() throws Exception {
     Path real = Files.createDirectory(folder.resolve("real"));
     state = Files.createSymbolicLink(folder.resolve("link"), real).resolve("state");
@@ -101,7 +107,9 @@ final class FileVoteStorePrivacyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"votes", "votes.new", "lock"})
-  @DisplayName("a symbolic link in place of a file is refused, and what it leads to is untouched")
+  @DisplayName(
+      "FileVoteStore refuses a symbolic link in place of one of its files, and leaves the link's"
+          + " target unchanged")
   void fileIsALink(String name) throws Exception {
     save(1);
     Path elsewhere = Files.writeString(folder.resolve("elsewhere"), "precious");
@@ -112,7 +120,9 @@ final class FileVoteStorePrivacyTest {
   }
 
   @Test
-  @DisplayName("a directory or a file of another user is refused, and both users are named")
+  @DisplayName(
+      "FileVoteStore refuses a directory or file that belongs to another user, and the message"
+          + " gives both users")
   void foreign() throws Exception {
     save(1);
     UserPrincipal self = Files.getOwner(state);
@@ -126,7 +136,9 @@ final class FileVoteStorePrivacyTest {
   }
 
   @Test
-  @DisplayName("a record that has vanished beside its lock file is missed, and not made anew")
+  @DisplayName(
+      "If the vote file is missing but the lock file exists, FileVoteStore refuses to open and"
+          + " creates no new vote file")
   void vanished() throws Exception {
     save(1);
     Files.delete(state.resolve("votes"));
@@ -136,7 +148,7 @@ final class FileVoteStorePrivacyTest {
   }
 
   @Test
-  @DisplayName("a lock file that a crash left before there were votes does not keep a member out")
+  @DisplayName("FileVoteStore opens if a crash left a lock file before the vote file was created")
   void crashBeforeTheVotes() throws Exception {
     FaultyVoteFile.Faults faults = new FaultyVoteFile.Faults();
     faults.tearNextWrite(10);
@@ -149,7 +161,7 @@ final class FileVoteStorePrivacyTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @DisplayName("a record that is deleted while it is in use fails the next save, replaced or not")
+  @DisplayName("If the vote file is deleted or replaced while it is in use, the next save fails")
   void deletedInUse(boolean replaced) throws Exception {
     try (FileVoteStore store = open()) {
       store.save(VoteStoreProcess.record(1));
@@ -165,7 +177,7 @@ final class FileVoteStorePrivacyTest {
   }
 
   @Test
-  @DisplayName("a directory that is deleted while it is in use fails the next save")
+  @DisplayName("If the state directory is deleted while it is in use, the next save fails")
   void directoryDeletedInUse() throws Exception {
     try (FileVoteStore store = open()) {
       store.save(VoteStoreProcess.record(1));

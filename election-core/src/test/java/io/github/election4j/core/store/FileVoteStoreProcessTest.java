@@ -41,7 +41,9 @@ final class FileVoteStoreProcessTest {
   @TempDir private Path directory;
 
   @Test
-  @DisplayName("a second process is kept out and told which process holds the directory")
+  @DisplayName(
+      "A second process cannot open a state directory that is in use, and the message gives the pid"
+          + " of the first process")
   void secondProcessIsKeptOut() throws Exception {
     try (FileVoteStore store = open()) {
       store.save(VoteStoreProcess.record(1));
@@ -58,7 +60,9 @@ final class FileVoteStoreProcessTest {
   }
 
   @Test
-  @DisplayName("a second process is kept out though somebody has deleted the lock file")
+  @DisplayName(
+      "A second process cannot open a state directory that is in use, even if the lock file was"
+          + " deleted")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes an open file")
   void lockFileDeleted() throws Exception {
     try (FileVoteStore store = open()) {
@@ -75,7 +79,8 @@ final class FileVoteStoreProcessTest {
   }
 
   @Test
-  @DisplayName("a second process is kept out by the vote file's own lock after the file has shrunk")
+  @DisplayName(
+      "The lock on the vote file still excludes a second process after the file has shrunk")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes an open file")
   void lockAfterRetirement() throws Exception {
     try (FileVoteStore store = open()) {
@@ -100,7 +105,9 @@ final class FileVoteStoreProcessTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("what is made is this user's alone, whatever the umask; parents are not writable")
+  @DisplayName(
+      "Even with umask 0, a new state directory and its files are private, and other users cannot"
+          + " write to new parent directories")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh and POSIX permissions")
   void umask() throws Exception {
     Path parent = directory.resolve("parent");
@@ -125,7 +132,9 @@ final class FileVoteStoreProcessTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("what a killed process has saved is found, and its lock is gone with it")
+  @DisplayName(
+      "After a process is killed, another process can open its state directory and load its last"
+          + " record")
   void killedProcess() throws Exception {
     Process other = start(1);
     try {
@@ -147,7 +156,7 @@ final class FileVoteStoreProcessTest {
   }
 
   @Test
-  @DisplayName("a second store of the same process is kept out, by whatever path it comes")
+  @DisplayName("A process cannot open the same vote store twice, not even through a symbolic link")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs symbolic links")
   void secondStoreIsKeptOut() throws Exception {
     Path link = directory.resolveSibling(directory.getFileName() + "-link");
@@ -172,7 +181,9 @@ final class FileVoteStoreProcessTest {
   }
 
   @Test
-  @DisplayName("a directory is made with those above it; a file in its place is an error")
+  @DisplayName(
+      "FileVoteStore creates a missing state directory with its parents, and refuses a path that is"
+          + " blocked by a regular file")
   void directories() throws Exception {
     Path deep = directory.resolve("x").resolve("y").resolve("z");
     FileVoteStore.open(deep, "orders", "a").close();
@@ -187,7 +198,9 @@ final class FileVoteStoreProcessTest {
   }
 
   @Test
-  @DisplayName("a directory in place of one of its files is an error that says what to do")
+  @DisplayName(
+      "FileVoteStore refuses a directory in place of one of its files, and the message gives the"
+          + " remedy")
   void directoryInPlaceOfFile() throws Exception {
     for (String name : List.of("lock", StateDirectory.VOTES)) {
       Path state = directory.resolve("state-" + name);

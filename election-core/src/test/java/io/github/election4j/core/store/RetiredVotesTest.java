@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Design 9: a vote file from which groups are retired")
+@DisplayName("Design 9: retiring groups from a vote file")
 final class RetiredVotesTest {
 
   private static final Path PATH = Path.of("votes");
@@ -47,7 +47,9 @@ final class RetiredVotesTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, MANY / 2})
   @Tag("thorough")
-  @DisplayName("loses no other vote, and all or none of theirs, if any write or fsync fails")
+  @DisplayName(
+      "If any write or fsync fails during a retirement, all or none of the retired records are"
+          + " removed, and no other vote is lost")
   void crashes(int remaining) throws Exception {
     for (int seed = 0; seed < 4; seed++) {
       boolean crashed = true;
@@ -83,7 +85,8 @@ final class RetiredVotesTest {
   }
 
   @Test
-  @DisplayName("takes three fsyncs, and none if there is nothing to do")
+  @DisplayName(
+      "Retiring groups from a vote file takes three fsyncs, and none if there is nothing to remove")
   void fsyncs() throws Exception {
     CachedFile file = new CachedFile(new Random(1));
     VoteSlots slots = slotsWith(file, records(0, MANY, 1));
@@ -94,7 +97,7 @@ final class RetiredVotesTest {
   }
 
   @Test
-  @DisplayName("brings no retired record back when either slot is damaged")
+  @DisplayName("A retired record does not reappear if either slot of the vote file is damaged")
   void bothSlots() throws Exception {
     for (int slot = 0; slot < 2; slot++) {
       CachedFile file = new CachedFile(new Random(1));
@@ -105,7 +108,8 @@ final class RetiredVotesTest {
   }
 
   @Test
-  @DisplayName("grows again, and shows no damage")
+  @DisplayName(
+      "A vote file can grow again after groups were retired, and is not reported as damaged")
   void growsAgain() throws Exception {
     CachedFile file = new CachedFile(new Random(1));
     VoteSlots slots = slotsWith(file, records(0, MANY, 1));
@@ -122,7 +126,9 @@ final class RetiredVotesTest {
   @ParameterizedTest
   @ValueSource(ints = {1_000, 40_000})
   @Tag("thorough")
-  @DisplayName("is at most twice as large as a new one after 40,000 groups, while others run")
+  @DisplayName(
+      "After 40,000 groups were retired while another group runs, the vote file is at most twice as"
+          + " large as a new file")
   void size(int atOnce) throws Exception {
     Map<String, VoteRecord> remaining = records(0, 100, 1);
     try (FileVoteStore running = FileVoteStore.open(directory, "running", "a")) {
@@ -140,7 +146,7 @@ final class RetiredVotesTest {
   }
 
   @Test
-  @DisplayName("still belongs to its member when no group remains")
+  @DisplayName("A vote file still belongs to its member after all its groups were retired")
   void noneRemains() throws Exception {
     try (FileVoteStore store = FileVoteStore.open(directory, "g", "a")) {
       store.save(record(1));

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The file with the records of jobs")
+@DisplayName("The file of job records")
 class SavedRecordsTest {
 
   private static final long IDENTITY = 7;
@@ -95,7 +95,7 @@ class SavedRecordsTest {
   }
 
   @Test
-  @DisplayName("is read and written in format 1")
+  @DisplayName("The file of job records is read and written in format 1")
   void format() {
     assertEquals(List.of(REPORT), recordsOf("a"));
     open("a", IDENTITY).onChanged(SECOND);
@@ -107,7 +107,9 @@ class SavedRecordsTest {
   }
 
   @Test
-  @DisplayName("is written once per interval, however many groups change, and once more at close")
+  @DisplayName(
+      "The file of job records is written once per interval, however many groups change, and once"
+          + " more at close")
   void intervals() {
     List<RecordFile> files = List.of(open("a", IDENTITY), open("b", IDENTITY));
     changeOften(files, SECOND, 10);
@@ -122,7 +124,9 @@ class SavedRecordsTest {
   }
 
   @Test
-  @DisplayName("keeps the records of a group that is not open, until that group is retired")
+  @DisplayName(
+      "The file of job records keeps the records of a group that is not open, until that group is"
+          + " retired")
   void otherGroups() {
     open("b", IDENTITY).onChanged(SECOND);
     saved.close("b").join();
@@ -134,7 +138,9 @@ class SavedRecordsTest {
   }
 
   @Test
-  @DisplayName("is ignored with one warning if any bit is flipped, or if it is cut off anywhere")
+  @DisplayName(
+      "The file of job records is ignored with one warning if any bit is flipped or the file is"
+          + " truncated")
   void damage() {
     byte[] whole = content;
     for (int bit = 0; bit < 8 * whole.length; bit++) {
@@ -149,7 +155,8 @@ class SavedRecordsTest {
   }
 
   @Test
-  @DisplayName("is ignored with one warning if it is from another cluster")
+  @DisplayName(
+      "The file of job records is ignored with one warning if it belongs to another cluster")
   void foreign() {
     open("a", IDENTITY + 1).onChanged(SECOND);
     saved.close("a").join();
@@ -160,7 +167,9 @@ class SavedRecordsTest {
   }
 
   @Test
-  @DisplayName("causes one warning while it cannot be written, and is written again at close")
+  @DisplayName(
+      "If the file of job records cannot be written, one warning is logged, and the write is tried"
+          + " again at close")
   void unwritable() {
     List<RecordFile> files = List.of(open("b", IDENTITY));
     isFull = true;

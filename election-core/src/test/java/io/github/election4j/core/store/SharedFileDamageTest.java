@@ -30,7 +30,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A damaged vote file of several elections")
+@DisplayName("Damage to a vote file that several elections share")
 final class SharedFileDamageTest {
 
   private static final Path PATH = Path.of("votes");
@@ -43,7 +43,8 @@ final class SharedFileDamageTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("is refused if it is truncated, at any page and at other lengths")
+  @DisplayName(
+      "A shared vote file is refused if it is truncated, whether at a page boundary or elsewhere")
   void truncated() throws Exception {
     for (int groups : List.of(1_500, MANY)) {
       Disk disk = fileOf(groups);
@@ -67,7 +68,8 @@ final class SharedFileDamageTest {
   }
 
   @Test
-  @DisplayName("warns of a flipped bit in any byte of the newest change")
+  @DisplayName(
+      "A flipped bit in any byte of the newest change in a shared vote file causes a warning")
   void flippedBits() throws Exception {
     Disk disk = fileOf(20);
     open(disk).save(records(1, 2));
@@ -75,7 +77,8 @@ final class SharedFileDamageTest {
   }
 
   @Test
-  @DisplayName("warns if its newest changes are overwritten with zeros or ones")
+  @DisplayName(
+      "A shared vote file whose newest changes are overwritten with zeros or ones causes a warning")
   void erased() throws Exception {
     for (int groups : List.of(2, MANY)) {
       Disk disk = fileOf(groups);
@@ -93,7 +96,9 @@ final class SharedFileDamageTest {
   }
 
   @Test
-  @DisplayName("is refused if the newest save of all records is lost and its changes are there")
+  @DisplayName(
+      "A shared vote file is refused if its newest snapshot is lost but the changes after that"
+          + " snapshot exist")
   void lostSaveOfAll() throws Exception {
     Disk disk = fileOf(2);
     byte[] older = disk.read();
@@ -107,7 +112,9 @@ final class SharedFileDamageTest {
   }
 
   @Test
-  @DisplayName("warns of a torn change once")
+  @DisplayName(
+      "A torn change in a shared vote file causes a warning only the first time that the file is"
+          + " opened")
   void warnsOnce() throws Exception {
     Disk disk = fileOf(2);
     open(disk).save(records(2, 2));
@@ -118,7 +125,7 @@ final class SharedFileDamageTest {
   }
 
   @Test
-  @DisplayName("has its unreadable slot replaced by the next save")
+  @DisplayName("The next save replaces an unreadable slot of a shared vote file")
   void replacesSlot() throws Exception {
     Disk disk = fileOf(2);
     disk.bytes[BLOCK + 30] ^= 1;
@@ -129,7 +136,7 @@ final class SharedFileDamageTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("is not reported for a sound file whose slots are reused and grow")
+  @DisplayName("An intact shared vote file causes no warning while its slots are reused and grow")
   void soundFiles() throws Exception {
     Disk disk = fileOf(2);
     Random random = new Random(1);
@@ -143,7 +150,7 @@ final class SharedFileDamageTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("is not mistaken for a file whose growth a power failure has interrupted")
+  @DisplayName("A shared vote file can still be opened if a power failure interrupts its growth")
   void crashDuringGrowth() throws Exception {
     for (boolean reopened : List.of(false, true)) {
       boolean crashed = true;
@@ -165,7 +172,9 @@ final class SharedFileDamageTest {
   }
 
   @Test
-  @DisplayName("needs one fsync for a change, and writes no more than its sectors")
+  @DisplayName(
+      "Saving a change to a shared vote file takes one fsync, and writes only the sectors of that"
+          + " change")
   void costOfChange() throws Exception {
     Disk disk = fileOf(MANY);
     VoteSlots slots = open(disk);
@@ -175,7 +184,9 @@ final class SharedFileDamageTest {
   }
 
   @Test
-  @DisplayName("warns of a flipped bit in the newest change of a slot without filler, too")
+  @DisplayName(
+      "A flipped bit in the newest change of a shared vote file causes a warning even if the slot"
+          + " has no filler")
   void flippedBitsWithoutFiller() throws Exception {
     Disk disk = fileWithoutFiller();
     assertEquals(2, term(open(disk)));
@@ -184,7 +195,9 @@ final class SharedFileDamageTest {
   }
 
   @Test
-  @DisplayName("gets filler with the first save, if preview 2 has written it")
+  @DisplayName(
+      "The first save adds filler to a shared vote file of preview 2, so that a zeroed change is"
+          + " then detected")
   void upgrade() throws Exception {
     Disk disk = fileWithoutFiller();
     VoteSlots slots = open(disk);

@@ -85,7 +85,9 @@ final class SharedVotesTest {
   }
 
   @Test
-  @DisplayName("have all records that wait for the disk written at once, and find them again")
+  @DisplayName(
+      "The waiting records of elections that share a state directory are written together, and can"
+          + " all be loaded again")
   void oneForceForMany() throws Exception {
     HeldDisk disk = new HeldDisk();
     List<FileVoteStore> stores = new ArrayList<>();
@@ -112,7 +114,8 @@ final class SharedVotesTest {
   }
 
   @Test
-  @DisplayName("do not wait for the disk of another directory")
+  @DisplayName(
+      "A save in one state directory does not wait for a hanging disk of another state directory")
   void otherDirectories() throws Exception {
     HeldDisk hanging = new HeldDisk();
     try (FileVoteStore one = open(directory.resolve("one"), "g", hanging);
@@ -127,7 +130,9 @@ final class SharedVotesTest {
   }
 
   @Test
-  @DisplayName("are of different groups, and one that ends leaves the others")
+  @DisplayName(
+      "A group can be open only once in a shared state directory, and closing one group does not"
+          + " affect the others")
   void oneOfEachGroup() throws Exception {
     try (FileVoteStore orders = FileVoteStore.open(directory, "orders", "a")) {
       orders.save(record(1));
@@ -152,7 +157,9 @@ final class SharedVotesTest {
   }
 
   @Test
-  @DisplayName("fail together with the disk, and can start again one by one")
+  @DisplayName(
+      "A disk failure fails all stores that share a state directory, and each store can be reopened"
+          + " separately")
   void failedSave() throws Exception {
     FaultyVoteFile.Faults faults = new FaultyVoteFile.Faults();
     try (FileVoteStore orders = open(directory, "orders", faults)) {
@@ -171,7 +178,9 @@ final class SharedVotesTest {
   }
 
   @Test
-  @DisplayName("may start and end at any moment, on any thread")
+  @DisplayName(
+      "Stores that share a state directory can be opened and closed concurrently without losing a"
+          + " record")
   void comeAndGo() throws Exception {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<Optional<VoteRecord>>> found = new ArrayList<>();

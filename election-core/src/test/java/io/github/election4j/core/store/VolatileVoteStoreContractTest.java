@@ -8,7 +8,7 @@ import io.github.election4j.spi.VoteStore;
 import io.github.election4j.testkit.VoteStoreContract;
 import org.junit.jupiter.api.DisplayName;
 
-@DisplayName("VolatileVoteStore keeps the contract of a vote store, for as long as it is open")
+@DisplayName("VolatileVoteStore satisfies the contract of a vote store while it is open")
 final class VolatileVoteStoreContractTest extends VoteStoreContract {
 
   @Override

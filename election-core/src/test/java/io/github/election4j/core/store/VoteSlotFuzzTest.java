@@ -19,7 +19,7 @@ import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A vote file of which every checksum is right")
+@DisplayName("Fuzzing of vote files with valid checksums")
 final class VoteSlotFuzzTest {
 
   private static final int HEADER_BYTES = 13;
@@ -38,7 +38,9 @@ final class VoteSlotFuzzTest {
   }
 
   @Test
-  @DisplayName("is read or refused whatever else was changed, and can be written on")
+  @DisplayName(
+      "A randomly changed vote file with valid checksums is either refused, or can be read and"
+          + " written")
   void changed() {
     Random random = new Random(9);
     for (int round = 0; round < 300; round++) {
@@ -56,7 +58,7 @@ final class VoteSlotFuzzTest {
   }
 
   @Test
-  @DisplayName("is refused if it counts its saves below zero: there is no place for the next one")
+  @DisplayName("A slot of a vote file is refused if its sequence number is negative")
   void negativeSequence() {
     byte[] negative = VoteSlotFuzzTarget.completed(body(-3));
     WireFormatException refused =

@@ -37,7 +37,9 @@ final class VoteSlotsTest {
   private final Map<String, VoteRecord> durable = new HashMap<>();
 
   @Test
-  @DisplayName("loses nothing that was durable, whenever a write fails and the power after it")
+  @DisplayName(
+      "A vote file loses no durable record if a write fails at any point and the power fails"
+          + " afterwards")
   void everyCrash() throws Exception {
     for (int seed = 0; seed < ROUNDS; seed++) {
       try {
@@ -123,7 +125,7 @@ final class VoteSlotsTest {
           + "0000002a";
 
   @Test
-  @DisplayName("has the bytes of preview 1 for as long as there is one election")
+  @DisplayName("A vote file with a single election has the same bytes as in preview 1")
   void oneElection() throws Exception {
     CachedFile file = newFile("orders");
     ConfigurationMember member = new ConfigurationMember("a", "h:1", 1, true, 42);
@@ -143,7 +145,9 @@ final class VoteSlotsTest {
   }
 
   @Test
-  @DisplayName("shows releases that read one election alone that it is of a newer one")
+  @DisplayName(
+      "A vote file with several elections has format version 2, so that older releases recognize it"
+          + " as newer")
   void olderReleases() throws Exception {
     CachedFile file = newFile("g0");
     VoteSlots slots = new VoteSlots(PATH, file);
@@ -157,7 +161,7 @@ final class VoteSlotsTest {
   }
 
   @Test
-  @DisplayName("hides no first record when one of its slots is damaged")
+  @DisplayName("The first record of each group survives damage to either slot of the vote file")
   void damage() throws Exception {
     CachedFile file = newFile("g0");
     VoteSlots slots = new VoteSlots(PATH, file);
@@ -177,7 +181,9 @@ final class VoteSlotsTest {
   }
 
   @Test
-  @DisplayName("has a change behind the others, and is refused if one of them is damaged")
+  @DisplayName(
+      "Changes are appended to a slot of the vote file, and the file is refused if a damaged change"
+          + " precedes an intact change")
   void changes() throws Exception {
     CachedFile file = newFile("g0");
     VoteSlots slots = new VoteSlots(PATH, file);
@@ -209,7 +215,7 @@ final class VoteSlotsTest {
   }
 
   @Test
-  @DisplayName("grows with them, and keeps the earlier records")
+  @DisplayName("A vote file grows as groups are added, and keeps the earlier records")
   void grows() throws Exception {
     CachedFile file = newFile("g0");
     Map<String, VoteRecord> saved = new HashMap<>();
