@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Strangers cannot")
+@DisplayName("The transport under attack by strangers")
 class AttackTest {
 
   private static final Hello GHOST = new Hello(Node.GROUP, "ghost", 1);
@@ -61,7 +61,9 @@ class AttackTest {
   }
 
   @Test
-  @DisplayName("keep members out by holding connections, nor an operator once they are gone")
+  @DisplayName(
+      "Strangers that hold many connections cannot lock out a member, and an operator can connect"
+          + " once they have left")
   void idleConnectionsDoNotKeepMembersOut() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
     Node b = serve("b", Patient.OPTIONS);
@@ -82,7 +84,8 @@ class AttackTest {
 
   @Test
   @DisplayName(
-      "hold the places of a member for good: what it used last stays, and it gets in again")
+      "Connections that falsely claim a member's id neither lock that member out nor cause it to be"
+          + " suspected")
   void falseClaimsDoNotEvictTheConnectionInUse() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
     Node b = serve("b", Patient.OPTIONS);
@@ -97,7 +100,9 @@ class AttackTest {
   }
 
   @Test
-  @DisplayName("make a member remember each of their greetings on one connection")
+  @DisplayName(
+      "A stranger that sends many hellos on one connection makes the member keep at most one"
+          + " stream")
   void repeatedHellosKeepOneStream() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
     RawConnection ghost = greet(a, GHOST);
@@ -110,7 +115,8 @@ class AttackTest {
   }
 
   @Test
-  @DisplayName("learn from a hello what they do not need: no incarnation")
+  @DisplayName(
+      "A member's hello contains its incarnation only if the caller claims to be a known peer")
   void helloHidesIncarnationFromStrangers() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
     a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
@@ -122,7 +128,9 @@ class AttackTest {
   }
 
   @Test
-  @DisplayName("hold memory by halves of frames: the rest must come in time, and in bounds")
+  @DisplayName(
+      "A connection that does not complete a frame in time is closed, and the memory for the"
+          + " partial frame is released")
   void partialFramesAreBoundedInTimeAndSize() throws Exception {
     Node a = serve("a", Patient.OPTIONS.with(Limit.FRAME_TIME, 100));
     RawConnection slow = greet(a, GHOST);
@@ -147,7 +155,8 @@ class AttackTest {
   }
 
   @Test
-  @DisplayName("stay without asking anything, unless something is worked on for them")
+  @DisplayName(
+      "A stranger's idle connection is closed, unless one of its requests is still being processed")
   void idleOperatorIsDisconnected() throws Exception {
     Node a = serve("a", Patient.OPTIONS.with(Limit.IDLE_TIME, 100));
     RawConnection waiting = RawConnection.connect(a);
@@ -165,7 +174,9 @@ class AttackTest {
   }
 
   @Test
-  @DisplayName("send an operator's request of any size, nor any number of them at a time")
+  @DisplayName(
+      "A member limits the size of an operator's requests and the number that are in progress at a"
+          + " time")
   void operatorRequestsAreBounded() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
     RawConnection large = greet(a, OPERATOR);
@@ -184,7 +195,9 @@ class AttackTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("make a member hold what they do not read, all of them together")
+  @DisplayName(
+      "Strangers that do not read their replies are disconnected at the memory limits, and members"
+          + " are still served")
   void unreadRepliesAreBounded() throws Exception {
     TransportOptions few =
         Patient.OPTIONS.with(Limit.BYTES_OF_CONNECTION, 64 << 10).with(Limit.BYTES, 256 << 10);

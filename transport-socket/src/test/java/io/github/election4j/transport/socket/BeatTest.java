@@ -31,7 +31,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Runs in virtual time, because a repetition ends after 20 intervals without an echo. */
-@DisplayName("A request that is repeated")
+@DisplayName("Requests that the transport repeats in beats")
 class BeatTest {
 
   private static final Duration INTERVAL = Duration.ofMillis(25);
@@ -107,7 +107,9 @@ class BeatTest {
   }
 
   @Test
-  @DisplayName("is heard and answered at each beat, and counts from when that was sent")
+  @DisplayName(
+      "A repeated request reaches the handler at each beat, and each confirmation carries the time"
+          + " at which its beat was sent")
   void isConfirmedAtEachBeat() throws Exception {
     long before = network.nanoTime();
     RepeatingReceiver receiver = send(1);
@@ -121,7 +123,8 @@ class BeatTest {
   }
 
   @Test
-  @DisplayName("is repeated no more when the other side ends it")
+  @DisplayName(
+      "The repetition of a request stops when the receiver ends it, and the sender is notified")
   void stopsWhenTheServerEndsIt() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
@@ -137,7 +140,8 @@ class BeatTest {
   }
 
   @Test
-  @DisplayName("is heard no more when its sender ends it")
+  @DisplayName(
+      "A repeated request no longer reaches the handler after the sender has ended the repetition")
   void stopsWhenTheClientEndsIt() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
@@ -154,7 +158,9 @@ class BeatTest {
   }
 
   @Test
-  @DisplayName("ends alone when a later one to the same member is repeated, too")
+  @DisplayName(
+      "Ending the repetition of one request does not end the repetition of a later request to the"
+          + " same member")
   void endingOneLeavesALaterOneRunning() throws Exception {
     RepeatingReceiver first = send(1);
     awaitRepetitions(first, 1);
@@ -172,7 +178,7 @@ class BeatTest {
   }
 
   @Test
-  @DisplayName("is repeated no more when the connection ends")
+  @DisplayName("The repetition of a request stops when the connection ends")
   void stopsWhenTheConnectionCloses() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
@@ -183,7 +189,9 @@ class BeatTest {
   }
 
   @Test
-  @DisplayName("shares its beats with those of other elections between the same processes")
+  @DisplayName(
+      "The repeated requests of different elections between the same two processes share their"
+          + " beats")
   void groupsShareBeats() throws Exception {
     try (Node other = Node.serve(client.provider, "other", client.member, 1)) {
       Transport otherServing = serverProcess.open(new TransportContext("other", server, 1));
@@ -203,7 +211,9 @@ class BeatTest {
   }
 
   @Test
-  @DisplayName("goes on when a call for another member reaches its address, which is refused")
+  @DisplayName(
+      "The repetition of a request continues when a call for another member at the same address is"
+          + " refused")
   void survivesACallForAnotherMember() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
@@ -220,7 +230,7 @@ class BeatTest {
   }
 
   @Test
-  @DisplayName("does not wait for the beat of a request with a longer interval")
+  @DisplayName("A repeated request does not wait for the beat of a request with a longer interval")
   void shorterIntervalReschedulesTheBeat() throws Exception {
     RepeatingReceiver slow = new RepeatingReceiver(Duration.ofDays(36_500));
     client.transport.send(server, Node.heartbeat(1), Node.TIMEOUT, slow);
@@ -230,7 +240,7 @@ class BeatTest {
   }
 
   @Test
-  @DisplayName("is confirmed also if there are more than one beat can name")
+  @DisplayName("All repeated requests are confirmed even if there are more than fit into one beat")
   void manyCallsUseSeveralBeats() throws Exception {
     List<RepeatingReceiver> all = new ArrayList<>();
     for (int round = 0; round <= ConnectionInternals.MAX_CALLS_PER_BEAT; round++) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("At a busy port")
+@DisplayName("A busy port")
 class BusyPortTest {
 
   private static final int SLOW = 10;
@@ -172,7 +172,9 @@ class BusyPortTest {
   }
 
   @Test
-  @DisplayName("the answer to a beat passes calls whose time is up")
+  @DisplayName(
+      "A busy port processes the echo of a beat without first handling all calls that have timed"
+          + " out")
   void echoOvertakesTimeouts() throws Exception {
     try (RawConnection follower = follower()) {
       Frame beat = follower.read();
@@ -195,7 +197,9 @@ class BusyPortTest {
   }
 
   @Test
-  @DisplayName("the end of a connection passes none of its frames")
+  @DisplayName(
+      "A busy port processes all frames of a connection before it processes the end of that"
+          + " connection")
   void closeDoesNotOvertakeFrames() throws Exception {
     try (RawConnection leader = leader()) {
       leader.send(slowRequests().toArray(Frame[]::new)).endOutput();

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The message of a refused connect")
+@DisplayName("The error message of a refused connection")
 class ConnectErrorsTest {
 
   /** The exit status of who has learnt it, and not that of one which failed before. */
@@ -38,7 +38,9 @@ class ConnectErrorsTest {
   }
 
   @Test
-  @DisplayName("is learned without blocking the only carrier of virtual threads")
+  @DisplayName(
+      "The transport determines the JDK's message for a refused connection without blocking the"
+          + " only carrier of virtual threads")
   void initializesOnASingleCarrierThread() throws Exception {
     Process process =
         new ProcessBuilder(

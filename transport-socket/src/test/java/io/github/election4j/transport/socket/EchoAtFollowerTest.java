@@ -98,7 +98,9 @@ class EchoAtFollowerTest {
   }
 
   @Test
-  @DisplayName("hears and confirms the requests that a beat names and whose replies are repeated")
+  @DisplayName(
+      "A follower's transport delivers and confirms only those requests in a beat whose replies are"
+          + " being repeated")
   void confirmsNamedOnly() throws Exception {
     greet();
     repeat(1);
@@ -111,7 +113,9 @@ class EchoAtFollowerTest {
   }
 
   @Test
-  @DisplayName("does not confirm a reply that ends while its handler hears the beat")
+  @DisplayName(
+      "A follower's transport does not confirm a request whose repetition ends while the handler"
+          + " processes the beat")
   void doesNotConfirmAReplyThatEndsDuringTheBeat() throws Exception {
     greet();
     AtomicReference<Runnable> end = new AtomicReference<>();
@@ -121,7 +125,8 @@ class EchoAtFollowerTest {
   }
 
   @Test
-  @DisplayName("confirms nothing of a stream that a second hello has replaced")
+  @DisplayName(
+      "A follower's transport confirms no request of a stream that a second hello has replaced")
   void doesNotConfirmAReplacedStream() throws Exception {
     greet();
     repeat(1);
@@ -135,7 +140,9 @@ class EchoAtFollowerTest {
   }
 
   @Test
-  @DisplayName("keeps no leader alive by the beats of others, after a reply to an ended stream")
+  @DisplayName(
+      "After a late reply on an ended stream, a follower's transport does not credit another"
+          + " stream's beats to the old request")
   void beatsOfOthersDoNotReachAClosedStream() throws Exception {
     greet();
     RequestHandler.Answer late = offer(1);
@@ -150,7 +157,7 @@ class EchoAtFollowerTest {
   }
 
   @Test
-  @DisplayName("confirms no request that it has refused before")
+  @DisplayName("A follower's transport does not confirm a request that it has already refused")
   void doesNotConfirmARefusedRequest() throws Exception {
     greet();
     RequestHandler.Answer answer = offer(1);
@@ -161,7 +168,9 @@ class EchoAtFollowerTest {
   }
 
   @Test
-  @DisplayName("gives preview 2 plain replies, and answers none of its beats")
+  @DisplayName(
+      "A follower's transport sends plain replies to a leader of preview 2, and answers none of its"
+          + " beats")
   void repeatsNothingForAnEarlierRelease() throws Exception {
     assertEquals(Frames.SHARES, leader.send(LEADER.toFrame(Frames.SHARES)).read().correlation());
 

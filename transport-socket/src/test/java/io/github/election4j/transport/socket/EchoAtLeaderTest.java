@@ -95,7 +95,9 @@ class EchoAtLeaderTest {
   }
 
   @Test
-  @DisplayName("counts the calls that an echo confirms, and ends the others without a refusal")
+  @DisplayName(
+      "A leader's transport counts the calls that an echo confirms, and ends the repetition of the"
+          + " other calls without a failure")
   void countsSetBitsOnly() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver silent = new RepeatingReceiver(INTERVAL);
@@ -110,7 +112,8 @@ class EchoAtLeaderTest {
   }
 
   @Test
-  @DisplayName("counts an echo from before its beat was sent, and only once")
+  @DisplayName(
+      "A leader's transport counts an echo only once, and from the time before its beat was sent")
   void countsFromTheBeat() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);
@@ -126,7 +129,9 @@ class EchoAtLeaderTest {
   }
 
   @Test
-  @DisplayName("lets no bit confirm the call that had its position in another beat")
+  @DisplayName(
+      "A bit in the echo of one beat does not confirm a call that has the same position in another"
+          + " beat")
   void bitConfirmsOnlyTheCallOfItsOwnBeat() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver earlier = new RepeatingReceiver(INTERVAL);
@@ -146,7 +151,9 @@ class EchoAtLeaderTest {
   }
 
   @Test
-  @DisplayName("counts no beat that comes back in place of an echo, as preview 2 sends it")
+  @DisplayName(
+      "A leader's transport does not count a beat that is sent back in place of an echo, as preview"
+          + " 2 does")
   void beatIsNoEcho() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);
@@ -158,7 +165,7 @@ class EchoAtLeaderTest {
   }
 
   @Test
-  @DisplayName("ends the repetitions of a follower that sends no echo")
+  @DisplayName("A leader's transport ends the repetitions to a follower that sends no echo")
   void endsRepetitionsWithoutEchoes() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver receiver = new RepeatingReceiver(Duration.ofMillis(1));
@@ -170,7 +177,9 @@ class EchoAtLeaderTest {
   }
 
   @Test
-  @DisplayName("sends plain requests to preview 2, and refuses a repeated reply of it")
+  @DisplayName(
+      "A leader's transport sends plain requests to a follower of preview 2, and fails a call that"
+          + " gets a repeated reply")
   void repeatsNothingForAnEarlierRelease() throws Exception {
     connect(hello -> hello);
     RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);

@@ -31,14 +31,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
-@DisplayName("Evidence that a peer's process is gone")
+@DisplayName("Evidence that a peer's process has ended")
 class EvidenceTest {
 
   private static final Hello B = new Hello(Node.GROUP, "b", 1);
 
   @Test
   @Tag("thorough")
-  @DisplayName("comes at once when the process is killed, and once")
+  @DisplayName(
+      "When a peer's process is killed, the transport reports each kind of evidence promptly and"
+          + " only once")
   void killedProcessIsReportedOnce(TestReporter reporter) throws Exception {
     Member b = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
@@ -72,7 +74,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("is a connection from a known peer that ends, though no call was made")
+  @DisplayName(
+      "The end of an incoming connection from a known peer is reported as evidence, even if no call"
+          + " was made")
   void lostInboundConnectionIsEvidence() throws Exception {
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
@@ -84,7 +88,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("is taken back when the peer can be reached again, without a call")
+  @DisplayName(
+      "The transport withdraws its evidence when the peer is reachable again, even if no call is"
+          + " made")
   void reachablePeerIsAcquitted() throws Exception {
     Member b = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
@@ -99,7 +105,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("is not the end of one connection while the one of the other direction goes on")
+  @DisplayName(
+      "The end of an incoming connection is not evidence while the outgoing connection to that peer"
+          + " is open")
   void losingOneDirectionIsNoEvidence() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -116,7 +124,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("is not a refusal while the peer is connected to this side, but when that ends too")
+  @DisplayName(
+      "A refused connection is reported as evidence only after the peer's incoming connection has"
+          + " also ended")
   void refusalCountsOnlyWithoutInboundConnection() throws Exception {
     try (Node a = Node.serve("a")) {
       Member refusing = Member.of("b", FreePorts.nextAddress());
@@ -136,7 +146,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("is not the end of the only connection if another one can be made, however often")
+  @DisplayName(
+      "The end of the only connection to a peer is not evidence as long as the transport can"
+          + " reconnect to that peer")
   void successfulReconnectIsNoEvidence() throws Exception {
     // Fast retries follow the loss of a connection that has outlived the longest pause. They would
     // delay the evidence, so no stall may reach that pause.
@@ -160,7 +172,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "is the end of the newest connection, though the network has kept the end of another")
+      "The end of a peer's newest connection is evidence even if an older, unused connection still"
+          + " appears to be open")
   void replacedConnectionDoesNotHideALoss() throws Exception {
     Member refusing = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
@@ -180,7 +193,7 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("is not the end of one of two connections that are both used")
+  @DisplayName("The end of one of a peer's two connections is not evidence if both were in use")
   void losingOneOfTwoUsedConnectionsIsNoEvidence() throws Exception {
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
@@ -204,7 +217,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("is no connection that the peer gave up while this side was stopped")
+  @DisplayName(
+      "A transport that starts serving late discards the connections that a peer abandoned"
+          + " meanwhile, and serves the live connection")
   void connectionsAbandonedDuringAPauseAreNoEvidence() throws Exception {
     try (Node stopped = Node.openOnly(Member.of("a", FreePorts.nextAddress()))) {
       for (int i = 0; i < 20; i++) {
@@ -230,7 +245,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("is a later incarnation where the peer is, and not one that merely says so")
+  @DisplayName(
+      "A higher incarnation is evidence if it answers at the peer's address, but not if an incoming"
+          + " hello merely claims it")
   void newIncarnationCountsOnlyWhereDialled() throws Exception {
     Member b = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
@@ -253,7 +270,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("is not given about those who are no peers, nor after close")
+  @DisplayName(
+      "The transport reports no evidence about callers that are not peers, and none after it is"
+          + " closed")
   void noEvidenceAboutNonPeersOrAfterClose() throws Exception {
     Node a = Node.serve("a");
     try (Node b = Node.serve("b")) {

@@ -19,11 +19,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A call to an address where somebody else is")
+@DisplayName("A call to an address that belongs to a different member")
 class ForeignPeerTest {
 
   @Test
-  @DisplayName("tells another member from a member of another group by the type of what it throws")
+  @DisplayName(
+      "A call that reaches the wrong member throws a ForeignPeerException, which indicates whether"
+          + " that member is in another group")
   void distinguishesOtherMemberFromOtherGroup() throws Exception {
     Member other = Member.of("c", FreePorts.nextAddress());
     try (Node a = Node.serve("a");

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
-@DisplayName("What a heartbeat costs, in threads that are woken")
+@DisplayName("Thread wake-ups for heartbeats")
 class HeartbeatCostTest {
 
   private static final int HEARTBEATS = 500;
@@ -68,7 +68,9 @@ class HeartbeatCostTest {
   }
 
   @Test
-  @DisplayName("One a heartbeat at the follower, one for each answer at the leader, and no other")
+  @DisplayName(
+      "Each heartbeat wakes the network thread once at the follower and once at the leader, and"
+          + " wakes no other thread")
   void heartbeatWakesEachLoopOnce(TestReporter reporter) throws Exception {
     Follower handler = new Follower();
     Member to = Member.of("b", FreePorts.nextAddress());
@@ -102,7 +104,8 @@ class HeartbeatCostTest {
 
   @Test
   @DisplayName(
-      "Far fewer for ten groups than for ten members, if their heartbeats leave in one turn")
+      "The heartbeats of ten groups that are sent in one turn cause at most half as many wake-ups"
+          + " as separate heartbeats")
   void heartbeatsOfOneTurnShareAWakeUp() throws Exception {
     int groups = 10;
     Member to = Member.of("b", FreePorts.nextAddress());

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * What comes is made from a seed: {@code -Dfuzz.seed=N} makes the same again, {@code
  * -Dfuzz.seconds=N} goes on for longer.
  */
-@DisplayName("A member that listens")
+@DisplayName("Fuzzing of a member's listening port")
 @Tag("thorough")
 @Isolated("It counts the faults that all transports of the process have logged.")
 @Timeout(value = 1, unit = TimeUnit.DAYS)
@@ -60,7 +60,8 @@ class ListenerFuzzTest {
 
   @Test
   @DisplayName(
-      "survives whatever bytes come, in whatever parts, and is as before when they are gone")
+      "A member survives random bytes on its port, and holds no extra sockets, threads or memory"
+          + " after the senders have left")
   void survivesArbitraryBytes(TestReporter reporter) throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {

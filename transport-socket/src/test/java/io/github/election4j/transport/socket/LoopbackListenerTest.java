@@ -49,7 +49,9 @@ class LoopbackListenerTest {
   }
 
   @Test
-  @DisplayName("is told once, with both addresses, that others are on other machines")
+  @DisplayName(
+      "A member that listens on loopback warns once, with both addresses, if a peer is on another"
+          + " machine")
   void warnsOnceOfARemotePeer() throws Exception {
     try (Node node = serve(TransportOptions.DEFAULTS, 7401)) {
       Member far = Member.of("b", FAR + ":7400");
@@ -68,7 +70,9 @@ class LoopbackListenerTest {
   }
 
   @Test
-  @DisplayName("is told nothing while all are on its machine, or if it was told to listen there")
+  @DisplayName(
+      "A member that listens on loopback does not warn if all peers are local, or if it was"
+          + " explicitly bound to loopback")
   void doesNotWarnOfLocalPeersOrAnExplicitBind() throws Exception {
     try (Node node = serve(TransportOptions.DEFAULTS, 7401)) {
       node.transport.peers().onResolved(List.of(place("127.0.0.1"), place("::1")));

@@ -40,7 +40,7 @@ class NameLookupTest {
   }
 
   @Test
-  @DisplayName("serves all members at a port that wait for it")
+  @DisplayName("Members at one port that need the same host name share a single name lookup")
   void membersShareOneLookup() throws Exception {
     SocketTransport provider = Node.provider(Patient.OPTIONS, this::make);
     Member a = Member.of("a", FreePorts.nextAddress());
@@ -63,7 +63,9 @@ class NameLookupTest {
   }
 
   @Test
-  @DisplayName("that hangs is not repeated, and its result goes to the latest attempt")
+  @DisplayName(
+      "A name lookup that hangs is not started again, and its result is used by the latest"
+          + " connection attempt")
   void unansweredLookupIsNotRepeated() throws Exception {
 
     Timeouts impatient =

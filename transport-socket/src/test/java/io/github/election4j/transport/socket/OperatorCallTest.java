@@ -30,7 +30,9 @@ import org.junit.jupiter.api.Test;
 class OperatorCallTest {
 
   @Test
-  @DisplayName("asks a member without being one, from any thread, and leaves no connection behind")
+  @DisplayName(
+      "SocketTransport.ask gets a member's reply without being a member itself, and leaves no"
+          + " connection open")
   void getsAReplyAndClosesItsConnection() throws Exception {
     try (Node a = Node.serve("a")) {
       for (int i = 0; i < 3; i++) {
@@ -46,7 +48,9 @@ class OperatorCallTest {
   }
 
   @Test
-  @DisplayName("fails with an IOException when nobody is there, or the address is none")
+  @DisplayName(
+      "SocketTransport.ask throws an IOException if the connection is refused or the address is"
+          + " malformed")
   void failsIfNobodyListens() {
     String free = FreePorts.nextAddress();
     IOException refused =
@@ -60,7 +64,8 @@ class OperatorCallTest {
   }
 
   @Test
-  @DisplayName("fails with an IOException when its time is up")
+  @DisplayName(
+      "SocketTransport.ask throws an IOException if the member does not reply within the timeout")
   void failsAtItsTimeout() throws Exception {
     try (Node silent = Node.openOnly(Member.of("a", FreePorts.nextAddress()))) {
       assertThrows(
@@ -72,7 +77,7 @@ class OperatorCallTest {
   }
 
   @Test
-  @DisplayName("is interrupted at once, on a platform thread too")
+  @DisplayName("An interrupt ends SocketTransport.ask at once, even on a platform thread")
   void isInterruptible() throws Exception {
     try (Node silent = Node.openOnly(Member.of("a", FreePorts.nextAddress()))) {
       FutureTask<Object> asking =
@@ -91,7 +96,8 @@ class OperatorCallTest {
 
   @Test
   @DisplayName(
-      "waits on a platform thread, which ends with the call: a virtual one delays the exit")
+      "SocketTransport.ask uses a platform thread that ends with the call, because a virtual thread"
+          + " would delay the JVM's exit")
   void usesAPlatformThreadThatEndsWithTheCall() throws Exception {
     try (Node silent = Node.openOnly(Member.of("a", FreePorts.nextAddress()))) {
       String address = silent.member.address();
@@ -116,7 +122,8 @@ class OperatorCallTest {
   }
 
   @Test
-  @DisplayName("waits until something accepts connections, whatever that is")
+  @DisplayName(
+      "SocketTransport.awaitReachable returns once any server accepts connections at the address")
   void awaitsAReachablePort() throws Exception {
     int port = FreePorts.next();
     FutureTask<Boolean> waiting =
@@ -138,7 +145,9 @@ class OperatorCallTest {
 
   @Test
   @Tag("real-time")
-  @DisplayName("learns from a wait in vain what failed last")
+  @DisplayName(
+      "If SocketTransport.awaitReachable times out, the exception has the last connection failure"
+          + " as its cause")
   void reportsTheLastFailureOfAnUnreachablePort() {
     TimeoutException late =
         assertThrows(

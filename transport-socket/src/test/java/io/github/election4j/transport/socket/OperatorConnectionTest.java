@@ -71,7 +71,9 @@ class OperatorConnectionTest {
   }
 
   @Test
-  @DisplayName("serves many groups and threads with one socket, within the member's limits")
+  @DisplayName(
+      "An OperatorConnection serves many groups and threads over one socket, without exceeding the"
+          + " member's limits")
   void isSharedByGroupsAndThreads() throws Exception {
     List<Callable<Reply>> questions = new ArrayList<>();
     for (int i = 0; i < 40; i++) {
@@ -93,7 +95,9 @@ class OperatorConnectionTest {
   }
 
   @Test
-  @DisplayName("stays open while groups are absent, start and close")
+  @DisplayName(
+      "An OperatorConnection stays open while the groups that it queries are absent, start and"
+          + " close")
   void outlivesGroups() throws Exception {
     serve("lasting");
     assertAbsent("passing");
@@ -111,7 +115,7 @@ class OperatorConnectionTest {
   }
 
   @Test
-  @DisplayName("connects again after the member has restarted")
+  @DisplayName("An OperatorConnection reconnects after the member has restarted")
   void reconnects() throws Exception {
     Node before = serve("g");
     ask("g");
@@ -123,7 +127,7 @@ class OperatorConnectionTest {
   }
 
   @Test
-  @DisplayName("times out at a silent member")
+  @DisplayName("A request on an OperatorConnection times out if the member does not reply")
   void timesOut() throws Exception {
     nodes.add(Node.openOnly(member));
     assertThrows(
@@ -132,7 +136,9 @@ class OperatorConnectionTest {
   }
 
   @Test
-  @DisplayName("connects for each request to a released member that cannot share a connection")
+  @DisplayName(
+      "An OperatorConnection connects separately for each request to a member of an older release"
+          + " that cannot share a connection")
   void fallsBack() throws Exception {
     Reply done = new OrderReply(Outcome.DONE, "done", Optional.empty());
     try (ExecutorService threads = Executors.newCachedThreadPool();

@@ -149,7 +149,8 @@ class ProbingTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName(
-      "make at most one attempt per shortest back-off, and all connect when it greets them")
+      "Elections that cannot reach a process make at most one attempt per minimum back-off in"
+          + " total, and all connect after its hello")
   void attemptsDoNotMultiply(Obstacle obstacle) throws IOException {
     place(obstacle);
     startHere();
@@ -169,7 +170,9 @@ class ProbingTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("all connect within the longest back-off to a process that greets nobody")
+  @DisplayName(
+      "All elections reconnect within the maximum back-off to a returning process that does not"
+          + " connect to them itself")
   void oneSuccessServesAll(Obstacle obstacle) throws IOException {
     place(obstacle);
     startHere();
@@ -183,7 +186,9 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("all connect with the next heartbeat of any of them")
+  @DisplayName(
+      "When a process is reachable again, the next heartbeat of any election reconnects all"
+          + " elections")
   void electionWithCallsProbes() throws IOException {
     place(Obstacle.CLOSE);
     startAllThere();
@@ -204,7 +209,8 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("reach the only group that a returning process holds")
+  @DisplayName(
+      "If a returning process runs only one of many groups, the election of that group reconnects")
   void absentGroupsDoNotBlockAnother() throws IOException {
     place(Obstacle.CLOSE);
     startHere();
@@ -223,7 +229,9 @@ class ProbingTest {
   }
 
   @Test
-  @DisplayName("take turns while it holds none of their groups, and so find one that it starts")
+  @DisplayName(
+      "While a process runs none of their groups, elections take turns probing it, and so find a"
+          + " group that it starts later")
   void rejectedGroupsTakeTurns() throws IOException {
     startThere(GROUPS);
     startHere();
@@ -242,7 +250,8 @@ class ProbingTest {
   /** Design, section 6 rule 7, Proof of death. */
   @Test
   @DisplayName(
-      "each get their evidence, and their proof when a port that closed connections refuses")
+      "Every election gets evidence when a peer's port closes connections, and proof of death when"
+          + " that port later refuses them")
   void eachElectionGetsEvidenceAndProof() throws IOException {
     network.failConnects(PORT_OF_A, new NoRouteToHostException());
     startAllThere(A);

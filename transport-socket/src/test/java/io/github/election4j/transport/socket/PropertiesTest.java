@@ -47,13 +47,13 @@ class PropertiesTest {
   }
 
   @Test
-  @DisplayName("change nothing if none is given")
+  @DisplayName("The socket transport is unchanged if none of its properties is set")
   void none() {
     assertSame(plain, with(Map.of("id", "a")));
   }
 
   @Test
-  @DisplayName("bind elsewhere and switch TLS on")
+  @DisplayName("The properties of the socket transport set the bind address and enable TLS")
   void bindAndTls() throws Exception {
     TestAuthority authority = TestAuthority.named("ours");
     String trusted = TestAuthority.trust(folder.resolve("ca.pem"), authority).toString();
@@ -71,7 +71,9 @@ class PropertiesTest {
   }
 
   @Test
-  @DisplayName("are refused together, and a password is never shown")
+  @DisplayName(
+      "Invalid properties of the socket transport are reported together, and the report never"
+          + " contains a password")
   void refused() {
     with(Map.of("bind", "7400", "tls-ca", "ca.pem"));
     with(Map.of("tls-cert", "a.p12", "tls-password", "hunter2"));

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The socket transport is found")
+@DisplayName("The socket transport as a TransportProvider")
 class ProviderTest {
 
   private static final String SERVICES =
@@ -39,7 +39,9 @@ class ProviderTest {
   }
 
   @Test
-  @DisplayName("by the module path and by the class path alike, under the name socket")
+  @DisplayName(
+      "The socket transport is registered under the name 'socket' for both the module path and the"
+          + " class path")
   void bothListsAreEqual() throws Exception {
     Set<String> provided =
         SocketTransport.class.getModule().getDescriptor().provides().stream()
@@ -56,7 +58,8 @@ class ProviderTest {
   }
 
   @Test
-  @DisplayName("and finds fault with addresses in words that say what was expected")
+  @DisplayName(
+      "For a malformed address, addressFault of the socket transport states the expected format")
   void explainsInvalidAddresses() {
     SocketTransport transport = new SocketTransport();
     assertEquals(Optional.empty(), transport.addressFault("10.0.0.1:7400"));
@@ -64,7 +67,9 @@ class ProviderTest {
   }
 
   @Test
-  @DisplayName("and refuses two members at one place, however their addresses are written")
+  @DisplayName(
+      "A start is refused if two members' addresses resolve to the same host and port, even if they"
+          + " are spelled differently")
   void rejectsTwoMembersAtOneSocketAddress() {
     ElectionBuilder builder =
         Election.builder("a")
@@ -85,7 +90,8 @@ class ProviderTest {
   }
 
   @Test
-  @DisplayName("and says of a name that is not known that it leads nowhere")
+  @DisplayName(
+      "The socket transport returns no destinations for an address with an unknown host name")
   void unknownNameHasNoDestination() {
     Map<String, Set<String>> places =
         withUnknownName("no-such-host.invalid")

@@ -40,7 +40,9 @@ class ReconnectTest {
   }
 
   @Test
-  @DisplayName("is not tried again within the pause after a failure: calls fail at once")
+  @DisplayName(
+      "During the reconnect pause after a failed connection, calls to the peer fail at once without"
+          + " a new attempt")
   void callsFailFastDuringBackoff() throws Exception {
     try (Node a = serveWithPause(FOR_EVER)) {
       Member b = Member.of("b", FreePorts.nextAddress());
@@ -54,7 +56,7 @@ class ReconnectTest {
   }
 
   @Test
-  @DisplayName("is open again at once when the peer itself connects, whatever the pause")
+  @DisplayName("An incoming connection from a peer ends the reconnect pause for that peer at once")
   void inboundHelloEndsBackoff() throws Exception {
     try (Node a = serveWithPause(FOR_EVER)) {
       Member b = Member.of("b", FreePorts.nextAddress());
@@ -67,7 +69,7 @@ class ReconnectTest {
   }
 
   @Test
-  @DisplayName("to a named peer is made, and made again, though nobody calls")
+  @DisplayName("The transport connects and reconnects to a listed peer even if no call is made")
   void namedPeersAreKeptConnected() throws Exception {
     try (Node a = Node.serve("a")) {
       Member b = Member.of("b", FreePorts.nextAddress());
@@ -81,7 +83,9 @@ class ReconnectTest {
   }
 
   @Test
-  @DisplayName("to a peer that is named no more is given up without suspecting it")
+  @DisplayName(
+      "The transport closes the connection to a peer that is no longer listed, and does not suspect"
+          + " that peer")
   void removedPeerIsClosedWithoutEvidence() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -96,7 +100,9 @@ class ReconnectTest {
   }
 
   @Test
-  @DisplayName("stays for the latest eight peers only, while a member has not named any")
+  @DisplayName(
+      "Until its peers are listed, a transport keeps connections only to the eight peers that it"
+          + " called last")
   void fewConnectionsStayUntilPeersAreNamed() throws Exception {
     List<Node> peers = new ArrayList<>();
     try (Node a = Node.serve("a")) {
@@ -116,7 +122,8 @@ class ReconnectTest {
 
   @Test
   @DisplayName(
-      "to a process without its group is a fault only when it stays so: it may be starting")
+      "A peer's process that lacks the group is counted as a fault only if that persists, because"
+          + " the process may be starting")
   void absentGroupIsCountedOnlyAfterStartup() throws Exception {
     try (Node a = serveWithPause(Duration.ofMillis(1));
         Node other =
@@ -129,7 +136,9 @@ class ReconnectTest {
   }
 
   @Test
-  @DisplayName("is made anew when calls go unanswered on it and nothing else comes")
+  @DisplayName(
+      "The transport reconnects if calls on a connection stay unanswered and nothing else arrives"
+          + " on it")
   void silentConnectionIsReplaced() throws Exception {
     Timeouts usual = Patient.TIMEOUTS;
     Timeouts impatient =
@@ -175,7 +184,7 @@ class ReconnectTest {
   }
 
   @Test
-  @DisplayName("survives the interrupt of a call on it: other calls and the connection go on")
+  @DisplayName("Interrupting one call affects neither the connection nor the other calls on it")
   void interruptedCallLeavesTheConnectionOpen() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -201,7 +210,8 @@ class ReconnectTest {
   }
 
   @Test
-  @DisplayName("is waited for by all calls together, and each only for its own time")
+  @DisplayName(
+      "Concurrent calls to a peer wait for the same connection attempt, each with its own timeout")
   void callsShareOneAttempt() throws Exception {
     Member late = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a");

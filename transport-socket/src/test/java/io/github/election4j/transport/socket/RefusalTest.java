@@ -30,7 +30,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 6 rule 7, Proof of death: what a host itself refuses, and what is none of it. */
-@DisplayName("A refusal that may prove a process dead")
+@DisplayName("A refused connection as proof of death")
 class RefusalTest {
 
   private static void awaitEvidence(Node watcher) throws Exception {
@@ -40,7 +40,9 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("counts at the address where the present incarnation was met, also behind a name")
+  @DisplayName(
+      "A refused connection is proof of death at the address where the peer's current incarnation"
+          + " was reached, even through a host name")
   void countsWhereTheIncarnationWasMet() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -56,7 +58,9 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("does not count at another address, to which the name of the member leads now")
+  @DisplayName(
+      "A refused connection is not proof of death if the peer's address has changed since the peer"
+          + " was reached")
   void doesNotCountAtAnotherAddress() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -69,7 +73,9 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("does not count after a hello has claimed a later incarnation")
+  @DisplayName(
+      "A refused connection is not proof of death after a hello has claimed a later incarnation of"
+          + " the peer")
   void doesNotCountAfterAClaimOfALaterIncarnation() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -86,7 +92,7 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("does not count for a peer that was never met")
+  @DisplayName("A refused connection is not proof of death for a peer that was never reached")
   void doesNotCountForAPeerNeverMet() throws Exception {
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
@@ -96,7 +102,9 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("is told from a timeout and from a reset, which the JDK has the same types for")
+  @DisplayName(
+      "A refused connection is distinguished from a timeout and a reset, although the JDK uses the"
+          + " same exception types")
   void differsFromTimeoutAndReset() {
     ConnectException refused =
         assertThrows(
@@ -114,7 +122,9 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("is not caused by a failed accept: the member goes on listening")
+  @DisplayName(
+      "A member keeps listening after a failed accept, so that its peers' connections are not"
+          + " refused")
   void failedAcceptKeepsThePortListening() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -141,7 +151,9 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("is caused by a port that the system has closed, so the member is failed")
+  @DisplayName(
+      "If the operating system closes the listening socket, the transport reports a failure to its"
+          + " member")
   void closedListeningSocketFailsTheMember() throws Exception {
     try (Node a = Node.serve("a")) {
       failAccept(a, true);

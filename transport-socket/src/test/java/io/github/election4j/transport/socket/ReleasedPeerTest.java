@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
  * Two members of preview 1 have talked so: a hello each, a heartbeat that was granted, and one that
  * was refused. {@code .ci/upgrade} has whole clusters of both versions.
  */
-@DisplayName("With a member of preview 1")
+@DisplayName("Wire compatibility with preview 1")
 class ReleasedPeerTest {
 
   private static final List<String> CALLER =
@@ -85,7 +85,8 @@ class ReleasedPeerTest {
   }
 
   @Test
-  @DisplayName("that calls, this one says the same bytes as its like")
+  @DisplayName(
+      "A member replies to a caller of preview 1 with the same bytes as a member of preview 1")
   void answersWithTheReleasedBytes() throws Exception {
     Member self = Member.of("b", FreePorts.nextAddress());
     try (Endpoint member = open(self, 7);
@@ -113,7 +114,9 @@ class ReleasedPeerTest {
   }
 
   @Test
-  @DisplayName("that is called, this one says the same bytes, but for a question in its hello")
+  @DisplayName(
+      "A member sends a peer of preview 1 the same bytes as preview 1 does, except that its hello"
+          + " asks to share the connection")
   void callsWithTheReleasedBytes() throws Exception {
     try (ServerSocket older = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         Endpoint member = open(Member.of("a", FreePorts.nextAddress()), 5)) {

@@ -56,7 +56,9 @@ class SecondTransportTest {
   }
 
   @Test
-  @DisplayName("shares the port if its options are equal, though built separately")
+  @DisplayName(
+      "A second transport at the same address shares the port if its options are equal, even if it"
+          + " was built separately")
   void shares() throws Exception {
     SocketTransport equal = with(pair, trusted).bind(member.address()).maxHandshakes(64).build();
     try (Node second = Node.serve(equal, "y", member, 1)) {
@@ -65,7 +67,9 @@ class SecondTransportTest {
   }
 
   @Test
-  @DisplayName("is told what differs")
+  @DisplayName(
+      "A second transport at the same address is refused if its options differ, and the message"
+          + " states the difference")
   void differs() throws Exception {
     Path copy = Files.copy(pair, folder.resolve("copy.pem"));
     Path others = TestAuthority.trust(folder.resolve("other.pem"), TestAuthority.named("other"));
@@ -76,7 +80,8 @@ class SecondTransportTest {
   }
 
   @Test
-  @DisplayName("is told that its group has a member there already")
+  @DisplayName(
+      "A second transport at the same address is refused if its group already has a member there")
   void sameGroup() throws Exception {
     assertRefused(with(pair, trusted), "x", "another member of group 'x'");
   }

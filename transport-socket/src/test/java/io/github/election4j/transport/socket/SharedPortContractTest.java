@@ -25,7 +25,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 
 @Tag("thorough")
-@DisplayName("One of ten elections at a port keeps the contract of a transport")
+@DisplayName(
+    "A transport that shares its port among ten elections satisfies the contract of a transport")
 class SharedPortContractTest extends SocketTransportContractTest {
 
   private static final int NEIGHBOURS = 9;

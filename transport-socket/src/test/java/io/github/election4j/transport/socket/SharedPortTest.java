@@ -81,7 +81,9 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("share its port and its thread, and each hears its own group alone")
+  @DisplayName(
+      "Groups at one address share the port and the network thread, and each group receives only"
+          + " its own requests")
   void groupsShareAPortAndItsThread() throws Exception {
     List<Node> here = serve(first);
     List<Node> there = serve(second);
@@ -99,7 +101,7 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("share it also if they listen at all addresses of the machine, or by a name")
+  @DisplayName("Groups share a port even if they bind to the wildcard address or to a host name")
   void wildcardAndNamedAddressesAreShared() throws Exception {
     // A virtual network, so that the test opens no real port to other machines.
     PortRegistry ports = new PortRegistry(new VirtualNetwork(1));
@@ -118,7 +120,9 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("have one connection to a process with all of their peers, and one from it")
+  @DisplayName(
+      "Groups at one address share one connection in each direction to the process that runs their"
+          + " peers")
   void groupsShareOneConnectionPerDirection() throws Exception {
     List<Node> here = serve(first);
     List<Node> there = serve(second);
@@ -142,7 +146,9 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("share a connection also if the first of them finds no peer there")
+  @DisplayName(
+      "Groups at one address share a connection even if the first group finds no peer at the other"
+          + " end")
   void connectionIsSharedAfterTheFirstHelloIsRejected() throws Exception {
     opened.add(Node.serve(Patient.transport(), "group-9", second, 1));
     for (int group = 0; group < GROUPS; group++) {
@@ -160,7 +166,9 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("have a connection each to a process that takes one group on a connection")
+  @DisplayName(
+      "Groups at one address open separate connections to a process that accepts only one group per"
+          + " connection")
   void olderPeerGetsOneConnectionPerGroup() throws Exception {
     try (ServerSocket older = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       Member peer = Member.of("b", "127.0.0.1:" + older.getLocalPort());
@@ -181,7 +189,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "leave it one by one: the others go on, the peers learn of it, and the last frees it")
+      "When a group leaves a shared port, only its own peer gets evidence, the other groups"
+          + " continue, and the last group frees the port")
   void lastMemberFreesThePort() throws Exception {
     List<Node> here = serve(first);
     List<Node> there = serve(second);
@@ -202,7 +211,9 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("let one of them probe a lost process, and all reconnect")
+  @DisplayName(
+      "Only one of the groups at an address probes a lost process, and the others reconnect when"
+          + " the process returns")
   void oneMemberProbesALostProcess() throws Exception {
     List<Node> here = serve(first);
     List<Node> there = serve(second);
@@ -233,7 +244,9 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("do not all try a lost process again when an older attempt of one of them ends")
+  @DisplayName(
+      "When an older connection attempt of another group fails, the group that probes a lost"
+          + " process remains the only prober")
   void olderAttemptDoesNotEndProbing() throws Exception {
     List<Node> here = serve(first);
     for (Node node : here) {
@@ -263,7 +276,9 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("greet a member that is absent from its process once in the longest pause")
+  @DisplayName(
+      "A group that is missing from a peer's process is tried again only after the maximum"
+          + " reconnect pause, or when it sends a hello")
   void absentMemberGetsTheMaximumBackoff() throws Exception {
     SocketTransport patient =
         Patient.builder().reconnectPause(Duration.ofMillis(1), Duration.ofHours(1)).build();
@@ -289,7 +304,9 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("report a member that closes its stream, without another attempt")
+  @DisplayName(
+      "When a peer closes its stream on a shared connection, evidence is reported without another"
+          + " connection attempt")
   void endOfStreamIsEvidenceWithoutARetry() throws Exception {
     SocketTransport patient =
         Patient.builder().reconnectPause(Duration.ofHours(1), Duration.ofHours(1)).build();
@@ -309,7 +326,9 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("share an attempt to connect that has failed and has not said so yet")
+  @DisplayName(
+      "Groups at one address share a connection attempt that has failed but whose failure has not"
+          + " been reported yet")
   void unreportedFailedConnectIsShared() throws Exception {
     List<Node> here = serve(first);
     Port port = here.getFirst().transport.port();
@@ -333,7 +352,9 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("answer a greeting also if the member that was greeted closes before it serves")
+  @DisplayName(
+      "A hello at a shared port is answered with a refusal if the addressed member closes before it"
+          + " starts serving")
   void deferredHelloIsRefusedOnClose() throws Exception {
     opened.add(Node.serve(Patient.transport(), "x", first, 1));
     Endpoint silent = (Endpoint) Patient.transport().open(new TransportContext("y", first, 1));
@@ -347,7 +368,7 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("know their peers from the first greeting on, however busy the port is")
+  @DisplayName("A member at a busy shared port recognizes its peer from the very first hello")
   void peersAreKnownBeforeTheFirstHello() throws Exception {
     Node busy = Node.serve(Patient.transport(), "x", first, 1);
     opened.add(busy);
@@ -373,7 +394,8 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("are found on a connection that all others have left")
+  @DisplayName(
+      "A hello can open a new stream on a shared connection after all earlier streams have ended")
   void connectionWithoutStreamsAcceptsNewOnes() throws Exception {
     WireCodec codec = new WireCodec("x");
     Node node = Node.serve(Patient.transport(), "x", first, 1);
@@ -395,7 +417,8 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("find each other again however often each of them ends and starts")
+  @DisplayName(
+      "Groups at shared ports reconnect to their peers after any sequence of closes and restarts")
   void membersReconnectAfterRandomRestarts() throws Exception {
     Random random = new Random(5);
     Map<String, Node> running = new HashMap<>();

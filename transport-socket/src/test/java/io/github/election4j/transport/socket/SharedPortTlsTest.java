@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("With TLS, members of several groups at one address")
+@DisplayName("Members of several groups at one address with TLS")
 class SharedPortTlsTest {
 
   private static final int GROUPS = 10;
@@ -80,7 +80,9 @@ class SharedPortTlsTest {
   }
 
   @Test
-  @DisplayName("share a connection, and each is proved in its own group")
+  @DisplayName(
+      "With TLS, groups at one address share a connection, and the caller is authenticated in each"
+          + " group")
   void eachGroupIsProvedOnASharedConnection() throws Exception {
     List<Node> here = serve(first, GROUPS);
     List<Node> there = serve(second, GROUPS);
@@ -95,7 +97,9 @@ class SharedPortTlsTest {
   }
 
   @Test
-  @DisplayName("do not take the proof of a peer for a group that its certificate does not name")
+  @DisplayName(
+      "On a shared TLS connection, a peer is not accepted for a group that its certificate does not"
+          + " list")
   void proofDoesNotCarryOverToAnotherGroup() throws Exception {
     List<Node> here = serve(first, GROUPS);
     List<Node> there = serve(second, GROUPS - 1);
@@ -112,7 +116,9 @@ class SharedPortTlsTest {
   }
 
   @Test
-  @DisplayName("answer an operator over one connection, in the groups that both certificates name")
+  @DisplayName(
+      "With TLS, an operator can use one connection for all groups that both certificates list, but"
+          + " for no other group")
   void operatorIsProvedInEachGroup() throws Exception {
     List<Node> there = serve(second, GROUPS);
     Path pair = certificate("a", GROUPS - 1).write(folder.resolve("operator.pem"));
@@ -133,7 +139,9 @@ class SharedPortTlsTest {
   }
 
   @Test
-  @DisplayName("are proved at a cost that does not grow with the names in the certificate")
+  @DisplayName(
+      "The memory allocated to authenticate a peer for one group does not grow with the number of"
+          + " names in its certificate")
   void proofCostDoesNotGrowWithTheNames() throws Exception {
     long few = bytesOfProof(GROUPS);
     long many = bytesOfProof(1_000);
@@ -158,7 +166,9 @@ class SharedPortTlsTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("reach a group that only renewed certificates name, and end up on one connection")
+  @DisplayName(
+      "A group that only renewed certificates list can connect, and all groups then share one"
+          + " connection in each direction")
   void groupAddedAfterARenewal() throws Exception {
     Node here = serve(first, 1).getFirst();
     Node there = serve(second, 1).getFirst();
@@ -190,7 +200,9 @@ class SharedPortTlsTest {
   @ParameterizedTest(name = "the caller is renewed last: {0}")
   @ValueSource(booleans = {true, false})
   @Tag("thorough")
-  @DisplayName("reach a new group if only one certificate of their connection has lacked it")
+  @DisplayName(
+      "A new group can connect after a renewal if only one of the two certificates of the shared"
+          + " connection lacked the group")
   void oneSideIsRenewedLater(boolean caller) throws Exception {
     List<Node> here = serve(first, caller ? 1 : 2);
     List<Node> there = serve(second, caller ? 2 : 1);
@@ -205,7 +217,9 @@ class SharedPortTlsTest {
   }
 
   @Test
-  @DisplayName("keep their connection while a group lacks a certificate")
+  @DisplayName(
+      "A shared TLS connection stays open when a call fails because the peer's certificate does not"
+          + " list the call's group")
   void unchangedCertificatesMoveNothing() throws Exception {
     List<Node> here = serve(first, 2);
     Node there = serve(second, 1).getFirst();

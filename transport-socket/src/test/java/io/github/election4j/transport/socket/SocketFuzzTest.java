@@ -11,11 +11,13 @@ import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The bytes of a connection, whatever they are")
+@DisplayName("Fuzzing of frames and hellos")
 class SocketFuzzTest {
 
   @Test
-  @DisplayName("are read as the same frames in whatever parts they come, and as hellos or none")
+  @DisplayName(
+      "Random bytes yield the same frames however they are split into reads, and each frame is"
+          + " either a valid hello or is refused")
   void framesDoNotDependOnHowBytesAreSplit() {
     Random random = new Random(8);
     for (int round = 0; round < 1_500; round++) {
@@ -33,7 +35,7 @@ class SocketFuzzTest {
   }
 
   @Test
-  @DisplayName("are a hello or none, when a hello was changed")
+  @DisplayName("A randomly changed hello is either read as a valid hello or refused")
   void mutatedHellosAreReadOrRejected() {
     Random random = new Random(9);
     byte[] hello = new Hello("orders", "b", 7).toFrame(0).body();

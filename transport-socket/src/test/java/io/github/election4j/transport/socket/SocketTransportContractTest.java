@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.DisplayName;
 
-@DisplayName("The socket transport keeps the contract of a transport")
+@DisplayName("The socket transport satisfies the contract of a transport")
 class SocketTransportContractTest extends NonBlockingTransportContract {
 
   private final List<Endpoint> opened = new CopyOnWriteArrayList<>();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Whoever sends something else than a member is disconnected and counted:")
+@DisplayName("Connections that violate the protocol or exceed a limit")
 class StrangersTest {
 
   private static final Hello PEER = new Hello(Node.GROUP, "x", 1);
@@ -103,7 +103,7 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("text of another protocol")
+  @DisplayName("A client that sends an HTTP request to a member's port is disconnected and counted")
   void rejectsAnotherProtocol() throws Exception {
     Node node = serve();
     RawConnection browser = keep(RawConnection.connect(node));
@@ -114,7 +114,7 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("a first frame that is no hello")
+  @DisplayName("A client whose first frame is not a hello is disconnected and counted")
   void rejectsAFirstFrameThatIsNoHello() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.connect(node));
@@ -124,7 +124,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("a hello of another group, which is told so, and not the name of this one")
+  @DisplayName(
+      "A hello for another group is refused and counted, and the refusal does not reveal the"
+          + " member's own group")
   void rejectsAnotherGroupWithoutNamingItsOwn() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.greet(node, new Hello("other", "x", 1)));
@@ -135,7 +137,7 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("a hello in this member's own name")
+  @DisplayName("A hello with the receiving member's own id is refused and counted")
   void rejectsItsOwnMemberId() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.greet(node, new Hello(Node.GROUP, "a", 1)));
@@ -144,7 +146,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("a hello of another version, which is told so")
+  @DisplayName(
+      "A hello with another protocol version is refused and counted, and the refusal states the"
+          + " expected version")
   void rejectsAnotherVersion() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.connect(node));
@@ -156,7 +160,7 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("a hello frame that says it is large")
+  @DisplayName("A client that announces an oversized hello frame is disconnected and counted")
   void rejectsAnOversizedHello() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.connect(node));
@@ -166,7 +170,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("a frame after the handshake that is longer than any message")
+  @DisplayName(
+      "A client that announces a frame longer than any message after the handshake is disconnected"
+          + " and counted")
   void rejectsAnOversizedFrame() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.greet(node, PEER));
@@ -178,7 +184,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("a request that is no message, and a message that is no request")
+  @DisplayName(
+      "A client that sends a malformed request, or a reply in place of a request, is disconnected"
+          + " and counted")
   void rejectsAMalformedRequest() throws Exception {
     Node node = serve();
     RawConnection first = keep(RawConnection.greet(node, PEER));
@@ -197,7 +205,9 @@ class StrangersTest {
 
   @Test
   @Tag("real-time")
-  @DisplayName("a hello that comes byte by byte, each within the timeout but not all")
+  @DisplayName(
+      "A client that sends its hello byte by byte is disconnected and counted when the handshake"
+          + " timeout has passed")
   void rejectsASlowHello() throws Exception {
     Node node = serve(Patient.builder().handshakeTimeout(Duration.ofMillis(200)));
     RawConnection slow = keep(RawConnection.connect(node));
@@ -207,7 +217,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("more connections than there may be, while those that are open go on")
+  @DisplayName(
+      "A connection beyond the limit for strangers is refused and counted, and the open connections"
+          + " keep working")
   void rejectsConnectionsOverTheLimit() throws Exception {
     Node node =
         serve(
@@ -237,7 +249,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("the oldest unfinished handshake when there are too many; members still get in")
+  @DisplayName(
+      "If too many handshakes are unfinished, the oldest is disconnected, and members can still"
+          + " connect")
   void evictsTheOldestHandshake() throws Exception {
     Node node = serve(Patient.builder().maxHandshakes(2).handshakeTimeout(Duration.ofMinutes(1)));
     RawConnection oldest = keep(RawConnection.connect(node));
@@ -250,7 +264,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("requests beyond those that may be in flight are refused, and the rest answered")
+  @DisplayName(
+      "Requests beyond maxRequestsInFlight are refused, and the other requests on the connection"
+          + " are answered")
   void refusesRequestsOverTheLimit() throws Exception {
     Node node = serve(Patient.builder().maxRequestsInFlight(2));
     RawConnection eager = keep(RawConnection.greet(node, PEER));
@@ -270,7 +286,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("who only connects and goes, to see whether somebody listens, is not counted")
+  @DisplayName(
+      "A client that connects and disconnects without sending anything is not counted as turned"
+          + " away")
   void doesNotCountAPortProbe() throws Exception {
     Node node = serve();
     RawConnection.connect(node).close();
@@ -279,7 +297,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("each host is logged once as a warning, and in detail only for those who debug")
+  @DisplayName(
+      "The first rejected connection from a host is logged as a warning, and further rejections at"
+          + " DEBUG")
   void warnsOncePerHost() {
     LineLogger logger = new LineLogger(new ArrayList<>());
     Rejections rejections = new Rejections(new Log(logger, Runnable::run), Clock.SYSTEM);
@@ -292,7 +312,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("each limit is logged once a minute with a count, and no more than a few hosts are")
+  @DisplayName(
+      "Repeated violations of a limit cause one warning a minute, and rejected hosts cause a"
+          + " bounded number of warnings")
   void limitsTheRateOfWarnings() {
     LineLogger logger = new LineLogger(new ArrayList<>());
     Rejections rejections = new Rejections(new Log(logger, Runnable::run), Clock.SYSTEM);

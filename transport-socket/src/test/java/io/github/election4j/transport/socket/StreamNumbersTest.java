@@ -20,14 +20,16 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("On a shared connection")
+@DisplayName("Stream numbers on a shared connection")
 class StreamNumbersTest {
 
   private static final int ATTEMPTS_AT_ONCE = 32;
 
   @Test
   @Tag("thorough")
-  @DisplayName("an election can join after more attempts than there are stream numbers")
+  @DisplayName(
+      "An election can join a shared connection after more failed attempts than there are stream"
+          + " numbers")
   void numbersAreUsedAgain() throws Exception {
     try (Node caller = Node.serve("a");
         Node called = Node.serve("b");
@@ -58,7 +60,9 @@ class StreamNumbersTest {
   }
 
   @Test
-  @DisplayName("calls of different streams have different numbers, so a stream's can be reused")
+  @DisplayName(
+      "Calls on different streams of a connection have different call numbers, so that a stream"
+          + " number can be reused")
   void callNumbersAreUnique() throws Exception {
     try (ServerSocket played = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         Node first = Node.serve("a");

@@ -37,7 +37,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The transport survives")
+@DisplayName("The transport after internal errors")
 class SurvivalTest {
 
   private static Node serve(SocketTransport provider) throws IOException {
@@ -45,7 +45,9 @@ class SurvivalTest {
   }
 
   @Test
-  @DisplayName("that for a while no thread can be started while a peer is dialled: it tries again")
+  @DisplayName(
+      "If no thread can be started to connect to a peer, the transport keeps trying and connects"
+          + " once threads are available")
   void retriesWhenNoThreadCanBeStarted() throws Exception {
     AtomicInteger refused = new AtomicInteger();
     AtomicBoolean exhausted = new AtomicBoolean();
@@ -74,7 +76,7 @@ class SurvivalTest {
   }
 
   @Test
-  @DisplayName("an Error that a connection meets: that one ends, and no other")
+  @DisplayName("An Error on one connection closes only that connection")
   void errorClosesOnlyItsOwnConnection() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -98,7 +100,9 @@ class SurvivalTest {
   }
 
   @Test
-  @DisplayName("a handler that throws Errors at requests and at evidence, and leaves an interrupt")
+  @DisplayName(
+      "The transport keeps working if its handler throws Errors for requests and evidence, or"
+          + " leaves the thread interrupted")
   void survivesAHandlerThatThrowsErrors() throws Exception {
     AtomicInteger evidence = new AtomicInteger();
     RequestHandler broken =
@@ -148,8 +152,8 @@ class SurvivalTest {
 
   @Test
   @DisplayName(
-      "or says that it has not: the handler is told while the port still listens, then calls fail,"
-          + " and the port is free")
+      "If the transport fails, it notifies the handler while the port is still open, and then calls"
+          + " fail and the port is freed")
   void failedLoopNotifiesTheHandlerBeforeThePortCloses() throws Exception {
     Queue<String> reasons = new ConcurrentLinkedQueue<>();
     AtomicBoolean listened = new AtomicBoolean();

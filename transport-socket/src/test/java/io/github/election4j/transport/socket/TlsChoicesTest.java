@@ -36,7 +36,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("TLS as it can be chosen:")
+@DisplayName("TLS options")
 class TlsChoicesTest {
 
   private static final String OLDER = "TLSv1.2";
@@ -82,7 +82,9 @@ class TlsChoicesTest {
   }
 
   @Test
-  @DisplayName("without an authority a member knows the others by their fingerprints alone")
+  @DisplayName(
+      "Without a certificate authority, a member accepts only peers whose certificate fingerprints"
+          + " are pinned")
   void pinsReplaceAnAuthority() throws Exception {
     Issued ofA = certificate("a");
     Issued ofB = certificate("b");
@@ -98,7 +100,7 @@ class TlsChoicesTest {
   }
 
   @Test
-  @DisplayName("version 1.2 is spoken where it is allowed, and nowhere else")
+  @DisplayName("A member accepts TLS 1.2 only if allowTls12 is set")
   void tls12IsUsedOnlyIfAllowed() throws Exception {
     Issued own = certificate("a");
     Issued other = certificate("b");
@@ -126,7 +128,7 @@ class TlsChoicesTest {
   }
 
   @Test
-  @DisplayName("a handshake has one deadline, however often something of it comes")
+  @DisplayName("A TLS handshake is ended at the handshake timeout, even if its bytes keep arriving")
   void slowHandshakeHitsItsDeadline() throws Exception {
     Issued own = certificate("a");
     Node node =

@@ -130,14 +130,18 @@ class TlsStrangersTest {
   }
 
   @Test
-  @DisplayName("that shows no certificate changes nothing")
+  @DisplayName(
+      "A stranger without a certificate is rejected by a member with TLS, and has no effect on the"
+          + " member")
   void rejectsAMissingCertificate() throws Exception {
     attack(Optional.empty());
     member.expectLine("the peer sent no certificate; expected one");
   }
 
   @Test
-  @DisplayName("whose certificate names a member, but is of nobody's authority, changes nothing")
+  @DisplayName(
+      "A stranger whose certificate has a member's name but an untrusted issuer has no effect on a"
+          + " member with TLS")
   void rejectsAnUntrustedCertificate() throws Exception {
     TestAuthority theirs = TestAuthority.named("theirs");
     attack(
@@ -147,7 +151,9 @@ class TlsStrangersTest {
   }
 
   @Test
-  @DisplayName("whose certificate is of the authority, but names nobody here, changes nothing")
+  @DisplayName(
+      "A stranger whose certificate has a trusted issuer but is for another group has no effect on"
+          + " a member with TLS")
   void rejectsACertificateOfAnotherGroup() throws Exception {
     attack(
         Optional.of(

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("With TLS")
+@DisplayName("The socket transport with TLS")
 class TlsTest {
 
   @TempDir private Path folder;
@@ -94,7 +94,9 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("members call each other, and each has proved its id and nothing more")
+  @DisplayName(
+      "With TLS, members can call each other, and a caller is authenticated as its member id but"
+          + " not as an operator")
   void membersProveTheirIds() throws Exception {
     TlsMember a = serve("a");
     TlsMember b = serve("b");
@@ -106,7 +108,9 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("a wildcard serves each member in both directions, and proves only its hello's id")
+  @DisplayName(
+      "A wildcard certificate works for any member in both directions, and authenticates only the"
+          + " id in the hello")
   void wildcardServesEachMember() throws Exception {
     SocketTls shared = tls("shared", uri("*"));
     TlsMember a = keep(TlsMember.with("a", shared));
@@ -122,7 +126,8 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("a wildcard may ask for the status, but is no operator")
+  @DisplayName(
+      "A caller with a wildcard certificate can request the status, but is not an operator")
   void wildcardIsNoOperator() throws Exception {
     SocketTls shared = tls("shared", uri("*"));
     TlsMember a = keep(TlsMember.with("a", shared));
@@ -131,7 +136,7 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("a wildcard of another authority is refused in both directions")
+  @DisplayName("A wildcard certificate from an untrusted authority is refused in both directions")
   void wildcardOfAnotherAuthorityIsRefused() throws Exception {
     TlsMember a = keep(TlsMember.with("a", tls("shared", uri("*"))));
     Path foreign = write("foreign", TestAuthority.named("theirs").issue(uri("*")));
@@ -142,7 +147,7 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("a wildcard of another group is refused in both directions")
+  @DisplayName("A wildcard certificate for another group is refused in both directions")
   void wildcardOfAnotherGroupIsRefused() throws Exception {
     TlsMember a = keep(TlsMember.with("a", tls("shared", uri("*"))));
     SocketTls foreign = tls("foreign", "election://other/*");
@@ -161,7 +166,9 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("an operator proves to be one, and is answered by the member that is meant")
+  @DisplayName(
+      "With TLS, an operator is authenticated as an operator, and refuses a member other than the"
+          + " one that it addressed")
   void operatorProvesItsRole() throws Exception {
     TlsMember a = serve("a");
     SocketTls operator = tls("operator", CertificateNames.operatorUri(Node.GROUP));
@@ -179,7 +186,7 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("an operator that was cut off in its first handshake, as too slow, has another one")
+  @DisplayName("An operator tries again if its first TLS handshake is cut off for being too slow")
   void operatorRetriesAHandshakeThatWasCutOff() throws Exception {
     TlsMember a = serve("a");
     SocketTls operator = tls("operator", CertificateNames.operatorUri(Node.GROUP));
@@ -212,7 +219,9 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("a member with the certificate of another is told so, and so is the other side")
+  @DisplayName(
+      "If a member uses another member's certificate, calls fail in both directions, and both sides"
+          + " log the reason")
   void reportsTheCertificateOfAnotherMember() throws Exception {
     TlsMember a = serve("a");
     // It may speak as both, and says that it is c: only the dialled side sees b alone.
@@ -257,7 +266,7 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("an expired certificate is named at both ends")
+  @DisplayName("An expired certificate is refused, and both sides log the failure")
   void reportsAnExpiredCertificate() throws Exception {
     expectRefused(
         authority.issue(new Validity(-7_200, -3_600), uri("b")),
@@ -266,7 +275,7 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("a certificate that is not valid yet is named at both ends")
+  @DisplayName("A certificate that is not yet valid is refused, and both sides log the failure")
   void reportsACertificateNotYetValid() throws Exception {
     expectRefused(
         authority.issue(new Validity(3_600, 7_200), uri("b")),
@@ -275,7 +284,8 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("a certificate of another authority is named at both ends")
+  @DisplayName(
+      "A certificate from an untrusted authority is refused, and both sides log the failure")
   void reportsAnUnknownAuthority() throws Exception {
     expectRefused(
         TestAuthority.named("theirs").issue(uri("b")),
@@ -284,7 +294,7 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("a certificate of another group is named at both ends")
+  @DisplayName("A certificate for another group is refused, and both sides report the reason")
   void reportsTheCertificateOfAnotherGroup() throws Exception {
     TlsMember a = serve("a");
     SocketTls other = tls("b", CertificateNames.uri("other", "b"));
@@ -298,7 +308,9 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("who speaks plain TCP is told that TLS is wanted, and named")
+  @DisplayName(
+      "If a member without TLS calls a member with TLS, the call fails and both sides log the"
+          + " mismatch")
   void reportsAPlainCallerAtATlsPort() throws Exception {
     TlsMember a = serve("a");
     TlsMember b = keep(TlsMember.plain("b"));
@@ -308,7 +320,9 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("who speaks TLS to a member without is told so, and named")
+  @DisplayName(
+      "If a member with TLS calls a member without TLS, the call fails and both sides log the"
+          + " mismatch")
   void reportsATlsCallerAtAPlainPort() throws Exception {
     TlsMember a = keep(TlsMember.plain("a"));
     TlsMember b = serve("b");
@@ -318,7 +332,9 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("a member does not start with a certificate that has expired; an operator may ask")
+  @DisplayName(
+      "A member does not start with an expired certificate, whereas an operator with one can"
+          + " connect and is then refused")
   void memberDoesNotStartWithAnExpiredCertificate() throws Exception {
     Validity past = new Validity(-7_200, -3_600);
     SocketTls old = TlsMember.tls(write("a", authority.issue(past, uri("a"))), trusted);
@@ -340,7 +356,8 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("an operator of one group is nobody to another group that shares its port")
+  @DisplayName(
+      "An operator's certificate for one group gives no access to another group at the same port")
   void operatorRoleIsPerGroup() throws Exception {
     TlsMember a = keep(TlsMember.with("a", tls("a", uri("a"), CertificateNames.uri("other", "a"))));
     Node other = Node.serve(a.node.provider, "other", a.member(), 1);
@@ -359,7 +376,9 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("a member tells when its certificate ends, in time and among its counters")
+  @DisplayName(
+      "A member warns before its certificate expires, and publishes the expiry time among its"
+          + " counters")
   void warnsOfExpiryAndExportsIt() throws Exception {
     Validity validity = new Validity(-(5 << 20), 40 * 86_400);
     TestAuthority.Issued issued = authority.issue(validity, uri("a"));
@@ -384,7 +403,7 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("a member does not start with a certificate that does not name it")
+  @DisplayName("A member does not start with a certificate that lacks the member's name")
   void memberDoesNotStartUnlessItsCertificateNamesIt() throws Exception {
     SocketTls other = tls("b", uri("b"));
     IOException refused = assertThrows(IOException.class, () -> TlsMember.with("a", other));

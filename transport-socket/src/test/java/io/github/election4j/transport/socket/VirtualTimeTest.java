@@ -33,7 +33,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("On one thread and in virtual time, the transport")
+@DisplayName("The transport on a virtual network")
 class VirtualTimeTest {
 
   private static final Member A = Member.of("a", "127.0.0.1:1");
@@ -108,7 +108,9 @@ class VirtualTimeTest {
   }
 
   @Test
-  @DisplayName("repeats heartbeats over partial reads and writes, and does the same for a seed")
+  @DisplayName(
+      "On a virtual network, heartbeats are repeated despite partial reads and writes, and the same"
+          + " seed gives the same run")
   void isDeterministic() throws IOException {
     for (long seed = 0; seed < 10; seed++) {
       assertEquals(runThreeGroups(seed), runThreeGroups(seed));
@@ -116,7 +118,8 @@ class VirtualTimeTest {
   }
 
   @Test
-  @DisplayName("retries within milliseconds when a lost peer resets the next connection")
+  @DisplayName(
+      "The transport retries within milliseconds if a lost peer also resets the next connection")
   void retriesFastAfterLoss() throws IOException {
     VirtualNetwork network = new VirtualNetwork(1);
     serve(SocketProvider.on(network), Node.GROUP, B);
@@ -134,7 +137,9 @@ class VirtualTimeTest {
   }
 
   @Test
-  @DisplayName("keeps getting replies in time over a link that is too slow for all requests")
+  @DisplayName(
+      "The transport keeps getting some replies in time over a link that is too slow for all"
+          + " requests")
   void dropsRequestsThatHaveTimedOut() throws IOException {
     VirtualNetwork network = new VirtualNetwork(1);
     serve(SocketProvider.on(network), Node.GROUP, B);
@@ -162,7 +167,9 @@ class VirtualTimeTest {
   }
 
   @Test
-  @DisplayName("rejects a hello that arrives too slowly, although its bytes keep coming")
+  @DisplayName(
+      "The transport rejects a hello that is incomplete at the handshake timeout, even if its bytes"
+          + " keep arriving")
   void rejectsASlowHello() throws IOException {
     VirtualNetwork network = new VirtualNetwork(1);
     SocketProvider called =
@@ -183,7 +190,9 @@ class VirtualTimeTest {
 
   /** Design, section 6 rule 7, Proof of death. */
   @Test
-  @DisplayName("reports the refusal before any evidence if a port closes after its connections")
+  @DisplayName(
+      "If a peer's port closes just after its connections, the transport reports the refusal before"
+          + " any other evidence")
   void waitsForThePortToClose() throws IOException {
     VirtualNetwork network = new VirtualNetwork(1);
     Transport dying = serve(SocketProvider.on(network), Node.GROUP, B);

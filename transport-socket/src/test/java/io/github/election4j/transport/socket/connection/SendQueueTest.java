@@ -54,7 +54,9 @@ class SendQueueTest {
   }
 
   @Test
-  @DisplayName("drops expired frames wherever they wait, and keeps the order of the others")
+  @DisplayName(
+      "The send queue drops expired frames at any position, and keeps the order of the other"
+          + " frames")
   void dropsExpiredFrames() throws IOException {
     offer(1, true);
     Frame second = offer(2, false);
@@ -69,7 +71,9 @@ class SendQueueTest {
   }
 
   @Test
-  @DisplayName("finishes a frame that expires after its first byte, also one of several chunks")
+  @DisplayName(
+      "The send queue finishes writing a frame that expires after its first byte, even a frame of"
+          + " several chunks")
   void finishesBegunFrame() throws IOException {
     Frame begun = offer(150_000, true);
     offer(2, true);
@@ -82,7 +86,8 @@ class SendQueueTest {
   }
 
   @Test
-  @DisplayName("returns all of its quota when it is cleared in the middle of a frame")
+  @DisplayName(
+      "The send queue releases all of its quota when it is cleared in the middle of a frame")
   void clearReleasesQuota() throws IOException {
     Frame first = offer(1, false);
     offer(2, false);

@@ -30,7 +30,7 @@ class FrameTest {
   }
 
   @Test
-  @DisplayName("has a layout that never changes")
+  @DisplayName("A frame is encoded in its fixed byte layout")
   void layoutIsStable() {
     byte[] bytes = new Frame(Frame.Kind.REQUEST, 0x0102030405060708L, new byte[] {9}).toBytes();
     assertEquals("0000000a01010203040506070809", HexFormat.of().formatHex(bytes));
@@ -38,7 +38,7 @@ class FrameTest {
   }
 
   @Test
-  @DisplayName("that is longer than allowed is refused by its length alone")
+  @DisplayName("A frame whose length field exceeds the limit is refused before its body is read")
   void rejectsAnOversizedLength() {
     byte[] length = {0x7F, -1, -1, -1};
     assertThrows(ProtocolException.class, () -> read(length, 1_000));
@@ -47,14 +47,14 @@ class FrameTest {
   }
 
   @Test
-  @DisplayName("with a negative or too small length is refused")
+  @DisplayName("A frame with a negative or too small length is refused")
   void rejectsAnUndersizedLength() {
     assertThrows(ProtocolException.class, () -> read(new byte[] {-1, -1, -1, -1}, 1_000));
     assertThrows(ProtocolException.class, () -> read(new byte[] {0, 0, 0, 8}, 1_000));
   }
 
   @Test
-  @DisplayName("of an unknown kind is refused")
+  @DisplayName("A frame of an unknown kind is refused")
   void rejectsAnUnknownKind() {
     byte[] bytes = Frame.refused(1, "reason").toBytes();
     bytes[4] = 8;
@@ -62,7 +62,8 @@ class FrameTest {
   }
 
   @Test
-  @DisplayName("carries a reason of bounded length that cannot move a cursor")
+  @DisplayName(
+      "The reason in a refusal frame is truncated, and its control characters are replaced")
   void reasonIsBoundedAndSanitized() throws Exception {
     Frame frame = read(Frame.refused(1, "\u001b[2J\nx" + "é".repeat(10_000)).toBytes(), 1_024);
     assertTrue(frame.reason().startsWith("?[2J?xé"), frame.reason());

@@ -24,7 +24,7 @@ class HelloTest {
   }
 
   @Test
-  @DisplayName("has a layout that never changes")
+  @DisplayName("A hello is encoded in its fixed byte layout")
   void layoutIsStable() {
     assertEquals(
         "45344a53" + "0001" + "0005" + "67726f7570" + "0001" + "61" + "0000000000000005",
@@ -32,7 +32,9 @@ class HelloTest {
   }
 
   @Test
-  @DisplayName("that is cut short, goes on, or has too long a name is refused")
+  @DisplayName(
+      "A hello is refused if it is truncated, has trailing bytes, or has an invalid name or"
+          + " incarnation")
   void rejectsMalformedBodies() {
     byte[] body = HELLO.toFrame(0).body();
     for (int length = 0; length < body.length; length++) {

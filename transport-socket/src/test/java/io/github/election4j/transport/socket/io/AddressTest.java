@@ -40,7 +40,7 @@ class AddressTest {
         "[2001:db8::10.0.0.1]:7400",
         "[fe80::1%eth0]:7400"
       })
-  @DisplayName("is a host and a port, and is shown as it was written")
+  @DisplayName("A valid HOST:PORT address is accepted, and toString returns it as it was written")
   void acceptsHostAndPort(String text) {
     assertEquals(Optional.empty(), Address.validate(text));
     assertEquals(text, Address.parse(text).toString());
@@ -68,7 +68,7 @@ class AddressTest {
         "http://localhost:7400",
         "localhost:7400/path"
       })
-  @DisplayName("of another form has a fault, which is a rule")
+  @DisplayName("A malformed address is rejected with a message that states what was expected")
   void rejectsOtherForms(String text) {
     Optional<String> fault = Address.validate(text);
     assertTrue(fault.orElse("").startsWith("expected "), fault.toString());
@@ -88,7 +88,9 @@ class AddressTest {
         "-:7400",
         "..:7400"
       })
-  @DisplayName("that others do not reach is one to listen at, at most")
+  @DisplayName(
+      "An address that other members cannot connect to can be parsed for binding, but is invalid as"
+          + " a member's address")
   void unreachableAddressCanOnlyBeBound(String text) {
     String fault = Address.validate(text).orElse("none");
     assertTrue(fault.startsWith("expected "), fault);
@@ -96,14 +98,14 @@ class AddressTest {
   }
 
   @Test
-  @DisplayName("with a literal stands for that address alone")
+  @DisplayName("An address with an IP literal resolves to exactly that IP address")
   void literalResolvesToItself() throws Exception {
     assertEquals("[/10.1.2.3:7400]", resolve("10.1.2.3:7400").toString());
     assertEquals("[/[0:0:0:0:0:0:0:1]:7400]", resolve("[::1]:7400").toString());
   }
 
   @Test
-  @DisplayName("with a name stands for all that the name service knows")
+  @DisplayName("An address with the host name localhost resolves to one or more loopback addresses")
   void nameResolvesToAllItsAddresses() throws Exception {
     List<InetSocketAddress> found = resolve("localhost:7400");
     assertTrue(found.stream().allMatch(each -> each.getAddress().isLoopbackAddress()));
@@ -111,7 +113,8 @@ class AddressTest {
   }
 
   @Test
-  @DisplayName("with an unknown name fails with that name in the message")
+  @DisplayName(
+      "Resolving an unknown host throws an UnknownHostException that contains the host name")
   void unknownNameIsInTheMessage() {
     // The JDK rejects a malformed IPv6 literal without asking a name server.
     Address address = new Address("[no-such-host]", 7400);
@@ -124,7 +127,8 @@ class AddressTest {
   }
 
   @Test
-  @DisplayName("with port 0 can be bound, but is no address for others")
+  @DisplayName(
+      "An address with port 0 can be parsed for binding, but is invalid as a member's address")
   void portZeroCanOnlyBeBound() {
     assertEquals(0, Address.parse("127.0.0.1:0").port());
     assertFalse(Address.validate("127.0.0.1:0").isEmpty());

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The loop")
+@DisplayName("The NIO event loop")
 class NioEventLoopTest {
 
   private static final int CROWD = 40;
@@ -94,7 +94,9 @@ class NioEventLoopTest {
   }
 
   @Test
-  @DisplayName("lets no crowd of strangers keep a member waiting, and none of them the others")
+  @DisplayName(
+      "The event loop serves a member promptly among many busy strangers, and starves none of the"
+          + " strangers")
   void lowPriorityChannelsStarveNobody() throws Exception {
     loop = new NioEventLoop("loop", Thread.ofPlatform().factory());
     AtomicLong all = new AtomicLong();
@@ -131,7 +133,7 @@ class NioEventLoopTest {
   }
 
   @Test
-  @DisplayName("serves a member while there is always something else to do")
+  @DisplayName("The event loop serves a member's connection even if its task queue is never empty")
   void tasksDoNotStarveChannels() throws Exception {
     loop = new NioEventLoop("loop", Thread.ofPlatform().factory());
     CountDownLatch done = new CountDownLatch(1);
@@ -161,7 +163,8 @@ class NioEventLoopTest {
   }
 
   @Test
-  @DisplayName("does what strangers leave to be done when the members have had their turn")
+  @DisplayName(
+      "The event loop runs a normal task without first finishing a backlog of low-priority tasks")
   void lowPriorityTasksYieldToOthers() throws Exception {
     loop = new NioEventLoop("loop", Thread.ofPlatform().factory());
     AtomicLong all = new AtomicLong();

@@ -36,7 +36,7 @@ class TimerQueueTest {
   }
 
   @Test
-  @DisplayName("fire once, in the order of their times")
+  @DisplayName("Timers fire once each, in the order of their due times")
   void firesOnceInOrder() {
     add(200, 3);
     add(100, 1);
@@ -54,7 +54,7 @@ class TimerQueueTest {
   }
 
   @Test
-  @DisplayName("that are cancelled do not fire")
+  @DisplayName("A cancelled timer does not fire")
   void cancelledTimerDoesNotFire() {
     TimerQueue.Entry timer = add(100, 1);
     add(100, 2);
@@ -65,7 +65,8 @@ class TimerQueueTest {
   }
 
   @Test
-  @DisplayName("wake the loop only if it would sleep past them")
+  @DisplayName(
+      "A new timer wakes the event loop only if the loop would otherwise sleep past the timer")
   void onlyAnEarlierTimerNeedsAWakeUp() {
     assertEquals(TimerQueue.FOREVER, timers.nanosUntilWakeUp(START));
     assertTrue(wakes(add(100, 1)));
@@ -76,7 +77,9 @@ class TimerQueueTest {
   }
 
   @Test
-  @DisplayName("that follow each other and are cancelled in time wake nobody: that is a heartbeat")
+  @DisplayName(
+      "Successive timers that are cancelled before they are due, as for heartbeats, do not keep"
+          + " waking the event loop")
   void cancelledCallTimeoutsNeedNoWakeUp() {
     assertEquals(TimerQueue.FOREVER, timers.nanosUntilWakeUp(START));
     int woken = 0;
@@ -95,7 +98,7 @@ class TimerQueueTest {
   }
 
   @Test
-  @DisplayName("that were cancelled leave one wake-up behind, and then nothing")
+  @DisplayName("A cancelled timer causes at most one more wake-up of the event loop")
   void cancelledTimerLeavesOneWakeUp() {
     add(100, 1).cancel();
     assertEquals(90, timers.nanosUntilWakeUp(START + 10));

@@ -102,7 +102,9 @@ class AdmissionTest {
   }
 
   @Test
-  @DisplayName("has a part of the places for strangers, a part of these for a host, each by number")
+  @DisplayName(
+      "Connections are limited in total, for all strangers together, and for the strangers of each"
+          + " host")
   void boundsStrangersInTotalAndPerHost() throws Exception {
     Admission admission = few(4, 2, 2, 4);
     Connection first = join(admission, "", false);
@@ -120,7 +122,9 @@ class AdmissionTest {
   }
 
   @Test
-  @DisplayName("lets no connection displace another of the same host that is used")
+  @DisplayName(
+      "At a member's connection limit, a new connection does not displace a connection from the"
+          + " same host that is in use")
   void doesNotEvictAConnectionInUse() throws Exception {
     Admission admission = few(8, 1, 1, 2);
     assertTrue(join(admission, "b", true).isOpen());
@@ -129,7 +133,9 @@ class AdmissionTest {
   }
 
   @Test
-  @DisplayName("takes a place from whoever has most of them when a member would find none")
+  @DisplayName(
+      "If the connection limit is reached, a member's new connection displaces one from the member"
+          + " with the most connections")
   void evictsFromTheMemberWithTheMost() throws Exception {
     Admission admission = few(4, 1, 1, 4);
     Connection first = join(admission, "b", true);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The limits")
+@DisplayName("The limits of the transport")
 class LimitsTest {
 
   /** A connection itself takes so much, with its buffers; measured: 3 to 5 KiB, without TLS. */
@@ -31,7 +31,7 @@ class LimitsTest {
 
   @ParameterizedTest(name = "{0} MB")
   @ValueSource(ints = {32, 64, 256, 4_096})
-  @DisplayName("let others have less than half of the heap, together")
+  @DisplayName("The transport's limits let all connections together use less than half of the heap")
   void defaultsUseLessThanHalfOfTheHeap(int megabytes) {
     long heap = (long) megabytes << 20;
     Limits limits = Limits.forHeap(heap);
@@ -44,7 +44,9 @@ class LimitsTest {
   }
 
   @Test
-  @DisplayName("leave room for the largest messages and for every member of the largest cluster")
+  @DisplayName(
+      "With a heap of 32 MB, the transport's limits allow the largest messages and all members of"
+          + " the largest cluster")
   void defaultsFitTheLargestCluster() {
     Limits limits = Limits.forHeap(32 << 20);
     assertTrue(limits.of(Limit.BYTES_OF_CONNECTION) >= 16 * WireLimits.MAX_MESSAGE_BYTES);
@@ -56,7 +58,7 @@ class LimitsTest {
   }
 
   @Test
-  @DisplayName("stand in the page for operators, by the names that they are counted under")
+  @DisplayName("The threat model lists every limit of the transport under the name of its counter")
   void everyLimitIsDocumented() throws Exception {
     String page = Files.readString(Path.of("..", "module-info-docs", "reference/threat-model.md"));
     for (Limit limit : Limit.values()) {
@@ -65,7 +67,9 @@ class LimitsTest {
   }
 
   @Test
-  @DisplayName("are counted, each under a name of its own, in the same order each time")
+  @DisplayName(
+      "Each limit of the transport has its own counter, and the counters are always listed in the"
+          + " same order")
   void everyLimitHasACounter() {
     Rejections rejections =
         new Rejections(new Log(new LineLogger(new ArrayList<>()), Runnable::run), Clock.SYSTEM);
@@ -83,7 +87,9 @@ class LimitsTest {
   }
 
   @Test
-  @DisplayName("warn of a missing group only after the time of a slow start")
+  @DisplayName(
+      "Connections for a missing group cause a warning only after the time allowed for a slow"
+          + " start")
   void missingGroup() {
     AtomicLong nanos = new AtomicLong();
     LineLogger logger = new LineLogger(new ArrayList<>());

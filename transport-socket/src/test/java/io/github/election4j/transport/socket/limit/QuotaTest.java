@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What a connection may hold")
+@DisplayName("The quotas of connections")
 class QuotaTest {
 
   private static final Limits FEW =
@@ -38,7 +38,9 @@ class QuotaTest {
   }
 
   @Test
-  @DisplayName("is bounded for one connection, for strangers together, and in all")
+  @DisplayName(
+      "Requests in progress are limited for each connection, for all strangers together, and in"
+          + " total")
   void boundsRequestsAtEachLevel() {
     Quota.Share operator = share(requests, PeerKind.OPERATOR);
     assertEquals(Optional.empty(), operator.tryAcquire(1));
@@ -55,7 +57,9 @@ class QuotaTest {
   }
 
   @Test
-  @DisplayName("leaves half of the bytes to members, whatever strangers hold")
+  @DisplayName(
+      "Strangers can hold at most half of the byte quota, so that the other half remains for"
+          + " members")
   void reservesHalfOfTheBytesForMembers() {
     Quota.Share stranger = share(bytes, PeerKind.UNKNOWN_MEMBER);
     assertEquals(Optional.empty(), stranger.tryAcquire(40_000));
@@ -74,7 +78,9 @@ class QuotaTest {
   }
 
   @Test
-  @DisplayName("includes a reserve for each member, whatever other members hold")
+  @DisplayName(
+      "Each member's connection has a reserve of bytes, even if other members have exhausted the"
+          + " quota")
   void eachMemberHasAReserve() {
     assertEquals(Optional.empty(), share(bytes, PeerKind.MEMBER).tryAcquire(80_000));
     Quota.Share greedy = share(bytes, PeerKind.MEMBER);
@@ -86,7 +92,9 @@ class QuotaTest {
   }
 
   @Test
-  @DisplayName("includes the buffer of a partial frame, until that is complete or dropped")
+  @DisplayName(
+      "The buffer of a partial frame counts against the byte quota until the frame is complete or"
+          + " dropped")
   void chargesAndReleasesPartialFrames() throws Exception {
     FrameReader reader = new FrameReader(bytes.newShare(), Clock.SYSTEM);
     reader.setMaxBodyBytes(1 << 20);

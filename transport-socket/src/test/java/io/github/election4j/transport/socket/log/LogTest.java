@@ -35,7 +35,9 @@ class LogTest {
       };
 
   @Test
-  @DisplayName("takes lines while the logger blocks, counts what is too much, and says so")
+  @DisplayName(
+      "While the logger blocks, the transport's log queues lines without blocking, and later"
+          + " reports how many it dropped")
   void queuesAndCountsWhileTheLoggerBlocks() throws Exception {
     Log log = new Log(new BlockedLogger(), Log.oneThread(platform));
     for (int line = 0; line < 1_000; line++) {
@@ -54,7 +56,9 @@ class LogTest {
   }
 
   @Test
-  @DisplayName("waits in a flush for the queued lines, but not for a logger that blocks")
+  @DisplayName(
+      "A flush of the transport's log waits for the queued lines, but times out if the logger"
+          + " blocks")
   void flushWaitsForQueuedLines() throws Exception {
     Log log = new Log(new BlockedLogger(), Log.oneThread(platform));
     assertTrue(log.flush(Duration.ZERO));
@@ -68,7 +72,9 @@ class LogTest {
   }
 
   @Test
-  @DisplayName("lets chatter keep out no warning, and warns of none that is left out")
+  @DisplayName(
+      "In the transport's log, a flood of DEBUG lines displaces no warning, and dropped DEBUG lines"
+          + " are not reported")
   void debugLinesDoNotDisplaceWarnings() throws Exception {
     Log log = new Log(new BlockedLogger(), Log.oneThread(platform));
     for (int line = 0; line < 1_000; line++) {
@@ -83,7 +89,8 @@ class LogTest {
   }
 
   @Test
-  @DisplayName("does not hand each detail to its thread if the logger wants none")
+  @DisplayName(
+      "The transport's log passes few DEBUG lines to its thread if the DEBUG level is disabled")
   void disabledDebugLinesDoNotWakeTheThread() {
     AtomicInteger handedOver = new AtomicInteger();
     least = Logger.Level.INFO;
@@ -107,7 +114,9 @@ class LogTest {
   }
 
   @Test
-  @DisplayName("survives that there is no thread for it, and writes when there is one again")
+  @DisplayName(
+      "If no thread can be started, the transport's log keeps its lines and writes them once a"
+          + " thread is available")
   void recoversFromALackOfThreads() throws Exception {
     pipe.countDown();
     AtomicInteger missing = new AtomicInteger(3);
@@ -129,7 +138,8 @@ class LogTest {
   }
 
   @Test
-  @DisplayName("writes one line of whatever a stranger has said")
+  @DisplayName(
+      "The transport's log replaces line breaks and control characters in text from a stranger")
   void sanitizesForeignText() throws Exception {
     pipe.countDown();
     Log log = new Log(new BlockedLogger(), Log.oneThread(platform));
@@ -139,7 +149,8 @@ class LogTest {
   }
 
   @Test
-  @DisplayName("survives a logger that throws")
+  @DisplayName(
+      "The transport's log continues with the next line after an Error while writing a line")
   void survivesALoggerThatThrows() throws Exception {
     pipe.countDown();
     Log log = new Log(new BlockedLogger(), Log.oneThread(platform));

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Test;
 class LeaderSearchTest {
 
   @Test
-  @DisplayName("asks a replica that only a later lookup names, and ends at an interrupt")
+  @DisplayName(
+      "The search for the leader contacts a replica that only a later lookup returns, and ends when"
+          + " it is interrupted")
   void looksUpAgain() throws Exception {
     try (ServerSocket replica =
         new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {

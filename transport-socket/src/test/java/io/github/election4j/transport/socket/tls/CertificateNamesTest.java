@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A certificate names")
+@DisplayName("The names in a certificate")
 class CertificateNamesTest {
 
   private static TestAuthority authority;
@@ -40,7 +40,8 @@ class CertificateNamesTest {
   }
 
   @Test
-  @DisplayName("members by URIs, each for one group")
+  @DisplayName(
+      "A certificate identifies a member by a URI that contains the group and the member id")
   void uriNamesAMemberOfOneGroup() throws Exception {
     assertEquals(
         Set.of("a", "B_2.x"), ids("election://g/a", "election://g/B_2.x", "election://h/c"));
@@ -66,13 +67,15 @@ class CertificateNamesTest {
         "election://h?role=operator",
         "a.g.example.org"
       })
-  @DisplayName("nobody of a group by anything else")
+  @DisplayName(
+      "A certificate name that is not a member URI of the group identifies no member of that group")
   void otherNamesProveNothing(String name) throws Exception {
     assertEquals(Set.of(), ids(name));
   }
 
   @Test
-  @DisplayName("every member of one group by a wildcard, and no operator")
+  @DisplayName(
+      "A wildcard URI in a certificate identifies every member of one group, but no operator")
   void wildcardNamesEveryMemberOfOneGroup() throws Exception {
     assertEquals("election://g/*", CertificateNames.anyMemberUri("g"));
     Proof proof = proof(CertificateNames.URIS, "g", "election://g/*");
@@ -96,7 +99,7 @@ class CertificateNamesTest {
         "election://G/*",
         "*.g.example.org"
       })
-  @DisplayName("no further member by what only resembles the wildcard")
+  @DisplayName("A certificate name that only resembles the wildcard URI does not act as a wildcard")
   void nothingElseIsAWildcard(String name) throws Exception {
     CertificateNames names =
         new CertificateNames(Optional.of("{id}.{group}.example.org"), Optional.empty());
@@ -104,7 +107,7 @@ class CertificateNamesTest {
   }
 
   @Test
-  @DisplayName("an operator by a URI of its own")
+  @DisplayName("A certificate identifies an operator by a URI with role=operator")
   void uriNamesAnOperator() throws Exception {
     String uri = CertificateNames.operatorUri("g");
     assertEquals("election://g?role=operator", uri);
@@ -114,7 +117,9 @@ class CertificateNamesTest {
   }
 
   @Test
-  @DisplayName("members and operators by DNS names, where a pattern says how")
+  @DisplayName(
+      "A certificate identifies members and operators by DNS names if patterns for these names are"
+          + " configured")
   void dnsNamesCountByPattern() throws Exception {
     CertificateNames names =
         new CertificateNames(

@@ -48,7 +48,9 @@ class ChainTest {
   }
 
   @Test
-  @DisplayName("ends with its earliest certificate, which the warning names")
+  @DisplayName(
+      "A certificate chain expires with its earliest certificate, and the warning identifies that"
+          + " certificate")
   void endsWithItsEarliestCertificate() throws Exception {
     X509Certificate intermediate = endingIn(5).certificate();
     Keys keys = keys(endingIn(90), intermediate, check);
@@ -58,14 +60,17 @@ class ChainTest {
   }
 
   @Test
-  @DisplayName("warns of its intermediate although its first certificate is renewed every hour")
+  @DisplayName(
+      "An intermediate certificate that expires soon causes a warning, even if the leaf certificate"
+          + " is renewed every hour")
   void warnsBehindAShortLivedCertificate() throws Exception {
     Keys keys = keys(authority.issue("election://g/a"), endingIn(5).certificate(), check);
     assertTrue(keys.expiryWarning(Instant.now()).orElseThrow().contains("intermediate"));
   }
 
   @Test
-  @DisplayName("with an expired intermediate is called expired by both sides")
+  @DisplayName(
+      "Both sides report a certificate chain with an expired intermediate certificate as expired")
   void isCalledExpired() throws Exception {
     Keys keys = keys(endingIn(90), endingIn(-1).certificate(), check);
     Proof proof = new Proof(Set.of("a"), false, "");
@@ -81,7 +86,7 @@ class ChainTest {
   }
 
   @Test
-  @DisplayName("does not end with a certificate whose dates no peer checks")
+  @DisplayName("The expiry of a certificate chain ignores a certificate whose dates no peer checks")
   void ignoresUncheckedDates() throws Exception {
     Issued own = endingIn(90);
     X509Certificate expired = endingIn(-1).certificate();

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Files of keys and certificates")
+@DisplayName("Key and certificate files")
 class KeyPairFileTest {
 
   @TempDir private Path folder;
@@ -53,7 +53,7 @@ class KeyPairFileTest {
   }
 
   @Test
-  @DisplayName("may be PEM, with text around it and the key before or behind")
+  @DisplayName("A PEM file can contain other text, and the key can precede the certificate")
   void readsPemInAnyOrder() throws Exception {
     Path file = write("Bag\n" + issued.keyPem() + "\nsubject=a\r\n" + issued.certificatePem());
     assertEquals(issued.certificate(), KeyPairFile.pem(file, file).own());
@@ -67,7 +67,8 @@ class KeyPairFileTest {
     "'BEGIN CERTIFICATE', 'BEGIN X509 CERTIFICATE'",
     "'-----\n-----BEGIN', '----------BEGIN'"
   })
-  @DisplayName("hold all their certificates, however tools have written them")
+  @DisplayName(
+      "All certificates in a PEM file are read, despite the formatting differences between tools")
   void readsTheOutputOfCommonTools(String usual, String written) throws Exception {
     Issued second = authority.issue("election://g/b");
     String text = (issued.certificatePem() + second.certificatePem()).replace(usual, written);
@@ -77,7 +78,9 @@ class KeyPairFileTest {
   }
 
   @Test
-  @DisplayName("are refused with the line of a block that has no end, or is of another kind")
+  @DisplayName(
+      "A PEM file with an incomplete block or a block of the wrong kind is refused, and the message"
+          + " identifies the block")
   void reportsTheLineOfADamagedBlock() throws Exception {
     String one = issued.certificatePem();
     long lines = one.lines().count();
@@ -99,7 +102,9 @@ class KeyPairFileTest {
   }
 
   @Test
-  @DisplayName("that are binary are refused with what makes PEM of each kind")
+  @DisplayName(
+      "A binary certificate, key or key store is refused as a PEM file, and the message gives the"
+          + " remedy for each kind")
   void explainsHowToConvertBinaryFiles() throws Exception {
     Path file = folder.resolve("binary");
     Files.write(file, issued.certificate().getEncoded());
@@ -112,7 +117,7 @@ class KeyPairFileTest {
   }
 
   @Test
-  @DisplayName("may be PKCS12 with one key")
+  @DisplayName("A PKCS12 file is accepted if it contains exactly one key")
   void readsPkcs12WithOneKey() throws Exception {
     char[] password = "secret".toCharArray();
     KeyStore store = KeyStore.getInstance("PKCS12");
@@ -141,7 +146,9 @@ class KeyPairFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"RSA PRIVATE KEY", "EC PRIVATE KEY", "ENCRYPTED PRIVATE KEY"})
-  @DisplayName("with a key in another form are refused with the line that converts it")
+  @DisplayName(
+      "A PEM key in an unsupported format is refused, and the message gives the openssl command"
+          + " that converts it")
   void explainsHowToConvertOtherKeyForms(String label) throws Exception {
     String header = label.startsWith("RSA") ? "Proc-Type: 4,ENCRYPTED\nDEK-Info: X-Y,00\n\n" : "";
     String key = "-----BEGIN %s-----\n%sAAAA\n-----END %s-----\n".formatted(label, header, label);
@@ -151,7 +158,9 @@ class KeyPairFileTest {
   }
 
   @Test
-  @DisplayName("that hold something else, or nothing, are refused with what was expected")
+  @DisplayName(
+      "A key file that is missing, empty, incomplete or inconsistent is refused with a message that"
+          + " states the problem")
   void rejectsOtherContent() throws Exception {
     Path missing = folder.resolve("missing");
     assertRefused("is not a regular file", missing, missing);
@@ -169,7 +178,8 @@ class KeyPairFileTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  @DisplayName("that cannot be read are named, with the reason and what was expected")
+  @DisplayName(
+      "A key file that cannot be read is refused with a message that gives the path and the cause")
   void reportsAnUnreadableFile() {
     // Of root too the kernel keeps the beginning of a process's memory.
     Path memory = Path.of("/proc/self/mem");
@@ -177,7 +187,9 @@ class KeyPairFileTest {
   }
 
   @Test
-  @DisplayName("are named by fingerprints as tools print them")
+  @DisplayName(
+      "A pinned fingerprint is accepted with or without colons and in either case, and a short"
+          + " fingerprint is rejected")
   void parsesFingerprintsAsToolsPrintThem() {
     String own = PeerCheck.fingerprint(issued.certificate());
     assertEquals(own, PeerCheck.pin(own));
@@ -191,7 +203,7 @@ class KeyPairFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"#", "# ", "  ## ", ";", "// ", "//", "\uFEFF# "})
-  @DisplayName("do not hold a block that is commented out, as a whole or by its first line")
+  @DisplayName("A PEM block is ignored if all its lines or its first line are commented out")
   void skipsCommentedBlocks(String mark) throws Exception {
     Issued old = authority.issue("election://g/b");
     for (String lines : List.of("(?m)^", "(?m)^(?=-----)", "(?m)^(?=-----BEGIN)")) {
@@ -205,7 +217,8 @@ class KeyPairFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"# ", ";", "// ", "REM ", "-- ", "!", "% ", "> "})
-  @DisplayName("are refused if only the inside or the end of a block is commented out")
+  @DisplayName(
+      "A PEM file is refused if only the body or the last line of a block is commented out")
   void refusesPartlyCommentedBlocks(String mark) throws Exception {
     for (String lines : List.of("(?m)^(?!-----)", "(?m)^(?=-----END)")) {
       assertDamaged("line 1 of", "commented out", issued.certificatePem().replaceAll(lines, mark));
@@ -223,7 +236,8 @@ class KeyPairFileTest {
         "/*\n%s*/",
         "<!-- old\n%1$s%1$s-->"
       })
-  @DisplayName("are refused if a block may be commented out in another way")
+  @DisplayName(
+      "A PEM file is refused if a block appears to be commented out with an unsupported syntax")
   void refusesOtherComments(String form) throws Exception {
     String one = issued.certificatePem();
     assertDamaged("line ", "put # before", one + form.formatted(one));
@@ -239,7 +253,7 @@ class KeyPairFileTest {
         "\uFEFF",
         " \t"
       })
-  @DisplayName("hold a block that follows a comment, or is indented")
+  @DisplayName("A PEM block is read if it follows a comment or is indented")
   void readsBlocksBehindComments(String before) throws Exception {
     Path file = write((before + issued.certificatePem()).repeat(2));
     assertEquals(2, KeyPairFile.certificates(file).size());
@@ -247,7 +261,7 @@ class KeyPairFileTest {
 
   @Test
   @EnabledOnOs({OS.LINUX, OS.MAC})
-  @DisplayName("are quoted in a suggested command")
+  @DisplayName("The path of a key file is quoted for the shell in a suggested openssl command")
   void quotesPathsInCommands() throws Exception {
     Path file = folder.resolve("my key;date.pem");
     Files.writeString(file, issued.certificatePem() + issued.keyPem().replace(" PRI", " EC PRI"));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The files of TLS")
+@DisplayName("Reloading of TLS files")
 class PortTlsTest {
 
   private static final Hello OWN = new Hello("test", "a", 1);
@@ -67,7 +67,7 @@ class PortTlsTest {
   }
 
   @Test
-  @DisplayName("are read again when they have changed, and not before")
+  @DisplayName("The TLS keys are replaced when their files have changed, and not before")
   void reloadsChangedFiles() throws Exception {
     PortTls port = open(tls::read, Duration.ZERO);
     Keys first = port.keys();
@@ -77,7 +77,9 @@ class PortTlsTest {
   }
 
   @Test
-  @DisplayName("that cannot be used leave in force what they held before, until they change again")
+  @DisplayName(
+      "If the TLS files become unusable, the previous keys stay in use until the files are valid"
+          + " again")
   void keepsTheKeysIfNewFilesAreUnusable() throws Exception {
     AtomicInteger looks = new AtomicInteger();
     PortTls port =
@@ -103,7 +105,7 @@ class PortTlsTest {
   }
 
   @Test
-  @DisplayName("are looked at no more often than once in a while")
+  @DisplayName("The TLS files are checked for changes at most once per interval")
   void reloadsAtMostOncePerInterval() throws Exception {
     PortTls port = open(tls::read, Duration.ofHours(1));
     Keys first = port.keys();
@@ -113,7 +115,9 @@ class PortTlsTest {
   }
 
   @Test
-  @DisplayName("on a disk that hangs keep no handshake waiting, and are asked for once")
+  @DisplayName(
+      "If reading the TLS files hangs, handshakes continue with the previous keys, and no second"
+          + " read is started")
   void hangingDiskDoesNotBlockHandshakes() throws Exception {
     CountDownLatch disk = new CountDownLatch(1);
     AtomicInteger looks = new AtomicInteger();
