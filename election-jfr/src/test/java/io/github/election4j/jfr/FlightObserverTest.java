@@ -51,7 +51,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The flight recorder")
+@DisplayName("JDK Flight Recorder events")
 class FlightObserverTest {
 
   private static final Path MODULE_COMMENT = Path.of("src/main/java/module-info.java");
@@ -116,7 +116,8 @@ class FlightObserverTest {
   }
 
   @Test
-  @DisplayName("is given the times in force of each member, until the member is closed")
+  @DisplayName(
+      "A JFR recording samples the current timeouts of each member until the member is closed")
   void timing() throws IOException {
     FlightObserver other =
         new FlightObserver(new RecordedMember("g", "b"), () -> Timing.LOCAL, () -> 5);
@@ -176,7 +177,7 @@ class FlightObserverTest {
   }
 
   @Test
-  @DisplayName("is given an event for each observation, with what it says")
+  @DisplayName("Each observation is recorded as a JFR event with the observation's values")
   void eachObservation() throws Throwable {
     List<RecordedEvent> events = record(this::observeAll);
     assertEquals(EVENTS, events.stream().map(FlightObserverTest::words).toList());
@@ -187,7 +188,8 @@ class FlightObserverTest {
   }
 
   @Test
-  @DisplayName("is told how long a leadership took that had begun before the recording")
+  @DisplayName(
+      "A JFR event gives the full duration of a leadership that began before the recording")
   void begunBefore() throws Throwable {
     observer.observe(Instant.EPOCH, new Happened(new ElectionEvent.LeadershipGained(2)));
     Instant next = Instant.EPOCH.plus(Duration.ofDays(1));
@@ -218,7 +220,8 @@ class FlightObserverTest {
   }
 
   @Test
-  @DisplayName("has the events of events.txt, with their descriptions, fields and thresholds")
+  @DisplayName(
+      "The JFR event types match events.txt, including their descriptions, fields and thresholds")
   void events() throws IOException {
     observeAll();
     // A recording does not say what the thresholds are by default; the recorder does.
@@ -248,7 +251,8 @@ class FlightObserverTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("records a cluster with this module on the path, and the documented commands work")
+  @DisplayName(
+      "With election-jfr on the path, a cluster is recorded, and the documented JFR commands work")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
   void cluster() throws Throwable {
     AtomicReference<Leader> former = new AtomicReference<>();

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 class ManyObserversTest {
 
   @Test
-  @DisplayName("adds no thread for each election, and has the leadership of each")
+  @DisplayName(
+      "A JFR recording of many elections adds no thread for each election, and contains the"
+          + " leadership of each")
   void threads() {
     Set<String> led = ConcurrentHashMap.newKeySet();
     try (RecordingStream recording = new RecordingStream()) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The bean of a member")
+@DisplayName("The MXBean of a member")
 class ElectionBeanTest {
 
   private static final Duration BOUND = Duration.ofSeconds(20);
@@ -82,7 +82,7 @@ class ElectionBeanTest {
   }
 
   @Test
-  @DisplayName("shows what the member's status says")
+  @DisplayName("The attributes of a member's MXBean match the member's status")
   void attributes() throws Exception {
     Leader leader = cluster.awaitLeader(BOUND);
     ElectionMXBean bean = bean(leader.id());
@@ -114,7 +114,7 @@ class ElectionBeanTest {
   }
 
   @Test
-  @DisplayName("shows that the member is not eligible, and why")
+  @DisplayName("A member's MXBean reports that the member is not eligible, and why")
   void eligibility() throws Exception {
     ElectionMXBean bean = bean("n1");
     assertTrue(bean.isEligible());
@@ -125,7 +125,9 @@ class ElectionBeanTest {
   }
 
   @Test
-  @DisplayName("hands over when it is told to, and notifies of the loss and of the next gain")
+  @DisplayName(
+      "The MXBean's resign operation hands over, and the MXBeans send notifications for the loss"
+          + " and the gain")
   void orders() throws Exception {
     Leader first = cluster.awaitLeader(BOUND);
     for (ObjectName name : names()) {
@@ -172,7 +174,9 @@ class ElectionBeanTest {
   }
 
   @Test
-  @DisplayName("says why an order is not carried out, by an exception that every console has")
+  @DisplayName(
+      "A refused MXBean operation throws an IllegalStateException with the reason, which every JMX"
+          + " console can load")
   void refused() throws Exception {
     String leader = cluster.awaitLeader(BOUND).id();
     String follower = leader.equals("n1") ? "n2" : "n1";
@@ -183,7 +187,9 @@ class ElectionBeanTest {
   }
 
   @Test
-  @DisplayName("is gone when its member is closed, and there again when it is started again")
+  @DisplayName(
+      "A member's MXBean is unregistered when the member closes, and registered again when it"
+          + " restarts")
   void closed() throws Exception {
     cluster.stop("n1");
     assertFalse(server.isRegistered(name("n1")));
@@ -193,7 +199,8 @@ class ElectionBeanTest {
   }
 
   @Test
-  @DisplayName("does not collide with that of another member of the same group and id")
+  @DisplayName(
+      "A second member with the same group and id registers its MXBean under a different name")
   void sameName() throws Exception {
     try (InMemoryCluster other =
         InMemoryCluster.builder().members(1).each(ElectionBeanTest::describe).start()) {

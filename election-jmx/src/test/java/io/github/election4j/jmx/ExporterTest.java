@@ -49,7 +49,9 @@ class ExporterTest {
   }
 
   @Test
-  @DisplayName("gives a scrape what the bean of a member shows")
+  @DisplayName(
+      "With the manual's configuration, the JMX exporter for Prometheus serves the values of a"
+          + " member's MXBean")
   void scrape(@TempDir Path folder) throws Exception {
     Files.copy(RECIPE, folder.resolve("exporter.yaml"));
     int port = FreePorts.next();

@@ -24,14 +24,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The beans of many elections")
+@DisplayName("The MXBeans of many elections")
 @Tag("thorough")
 class ManyBeansTest {
 
   private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
 
   @Test
-  @DisplayName("add no thread for each election")
+  @DisplayName("The MXBeans of many elections do not add a thread for each election")
   void threads() throws JMException {
     ObjectName all = new ObjectName("io.github.election4j:type=Election,*");
     ThreadGrowth.assertBounded(
@@ -59,7 +59,8 @@ class ManyBeansTest {
   }
 
   @Test
-  @DisplayName("whose listeners block stop no election, and no notification of another bean")
+  @DisplayName(
+      "Blocking JMX listeners stop neither an election nor the notifications of another MXBean")
   void blockedListeners() throws JMException {
     int count = 12;
     AtomicInteger blocked = new AtomicInteger();

@@ -55,7 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each source gets its variables and its directory from the test, never from the machine. */
 @Timeout(60)
-@DisplayName("The source of pods")
+@DisplayName("The Kubernetes pod source")
 class KubernetesPodSourceTest {
 
   private static final String LOOPBACK = "127.0.0.1";
@@ -86,14 +86,15 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("knows its own pod from the token, without a request")
+  @DisplayName("The pod source reads its own pod's name and UID from the token, without a request")
   void ownPod() throws IOException {
     assertEquals(new OwnPod("uid-report-a", "report-a"), source.ownPod());
     assertEquals(List.of(), server.requests());
   }
 
   @Test
-  @DisplayName("asks for a consistent read: its request has no resourceVersion")
+  @DisplayName(
+      "The pod source sends its request without a resourceVersion, so that the read is consistent")
   void request() throws IOException {
     server.reply(200, ONE_POD);
 
@@ -114,7 +115,9 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("follows the pages, also an empty one, in each framing of a body")
+  @DisplayName(
+      "The pod source reads all pages of a list, including an empty page, with each kind of HTTP"
+          + " body framing")
   void pages() throws IOException {
     server.reply(200, page("a+b=", pod("report-a", "10.0.0.1")));
     server.reply(out -> out.write(Samples.chunked(page("c"), 7).getBytes(UTF_8)));
@@ -131,7 +134,9 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("fails if the list expires between pages, and does not take the offer to continue")
+  @DisplayName(
+      "A pod lookup fails if the list expires between pages, and does not use the server's token"
+          + " for an inconsistent continuation")
   void expired() {
     server.reply(200, page("next", pod("report-a", "10.0.0.1")));
     server.reply(410, "{\"kind\":\"Status\",\"metadata\":{\"continue\":\"inconsistent\"}}");
@@ -141,7 +146,7 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("fails if the connection ends within the body")
+  @DisplayName("A pod lookup fails if the connection ends in the middle of the response body")
   void truncated() {
     server.reply(
         out -> {
@@ -152,7 +157,9 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("sends a token that has rotated, and ignores the line end of a file")
+  @DisplayName(
+      "The pod source sends the new token after a rotation, without the line ending of the token"
+          + " file")
   void tokenRotates() throws IOException {
     server.reply(200, ONE_POD);
     server.reply(200, ONE_POD);
@@ -165,7 +172,8 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("refuses the token of another pod than at first")
+  @DisplayName(
+      "The pod source refuses a token that belongs to a different pod than the first token did")
   void tokenOfAnotherPod() throws IOException {
     OwnPod own = source.ownPod();
     write("token", token(CLAIMS.replace("uid-report-a", "other"), SIGNATURE));
@@ -175,7 +183,9 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("explains a token that is missing, unbound or malformed, and recovers")
+  @DisplayName(
+      "The pod source reports a missing, unbound or malformed token, and recovers when the token is"
+          + " valid")
   void badTokens() throws IOException {
     Files.delete(directory.resolve("token"));
     assertFails("automountServiceAccountToken: true", source::ownPod);
@@ -202,7 +212,7 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("explains a file that cannot be read")
+  @DisplayName("The pod source reports a token file that cannot be read")
   void unreadable() throws IOException {
     Files.delete(directory.resolve("token"));
     Files.createDirectory(directory.resolve("token"));
@@ -217,7 +227,8 @@ class KubernetesPodSourceTest {
     "127.0.0.1, 65536, KUBERNETES_SERVICE_PORT must be",
     "127.0.0.1, https, KUBERNETES_SERVICE_PORT must be"
   })
-  @DisplayName("names the variable that is missing or malformed")
+  @DisplayName(
+      "The pod source reports which Kubernetes environment variable is missing or malformed")
   void variables(String host, String port, String expected) {
     source = sourceWith(Map.of("KUBERNETES_SERVICE_HOST", host, "KUBERNETES_SERVICE_PORT", port));
     assertFails(expected, source::ownPod);
@@ -225,14 +236,17 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("says that it runs in no pod, rather than that the token is missing")
+  @DisplayName(
+      "Outside a pod, the pod source reports that it is not in a pod, rather than that the token is"
+          + " missing")
   void outside() throws IOException {
     Files.delete(directory.resolve("token"));
     assertFails("outside of a pod", sourceWith(Map.of())::ownPod);
   }
 
   @Test
-  @DisplayName("trusts only ca.crt, and follows it through a rotation")
+  @DisplayName(
+      "The pod source trusts only the authorities in ca.crt, and picks up changes to that file")
   void authorityRotates() throws Exception {
     ClusterAuthority next = new ClusterAuthority("next");
     server.present(next.issue(LOOPBACK));
@@ -249,7 +263,7 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("keeps its TLS context while ca.crt is unchanged")
+  @DisplayName("The service account reuses its SSLContext until ca.crt changes")
   void keepsContext() throws Exception {
     ServiceAccount account = new ServiceAccount(directory.toString());
     SSLContext first = account.tls();
@@ -260,14 +274,14 @@ class KubernetesPodSourceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "no certificate", "-----BEGIN CERTIFICATE-----\nAAAA\n"})
-  @DisplayName("explains a ca.crt without certificates")
+  @DisplayName("A pod lookup fails with an explanation if ca.crt contains no certificate")
   void badAuthority(String text) throws IOException {
     write("ca.crt", text);
     assertFails("kube-root-ca.crt", this::list);
   }
 
   @Test
-  @DisplayName("sends no token to a server whose certificate is for another address")
+  @DisplayName("The pod source sends no token to a server whose certificate is for another address")
   void otherAddress() throws Exception {
     server.present(authority.issue("127.0.0.2"));
     String message = assertFails("is not trusted", this::list);
@@ -276,7 +290,9 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("gives the remedy for a certificate after any failure of the handshake")
+  @DisplayName(
+      "After any failure of the TLS handshake, the pod source's message gives the remedies for"
+          + " certificate problems")
   void handshakeFails() throws Exception {
     try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getAllByName(LOOPBACK)[0])) {
       String port = "" + plain.getLocalPort();
@@ -294,7 +310,7 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("reaches a server by its IPv6 address")
+  @DisplayName("The pod source connects to an API server by its IPv6 address")
   void ipv6() throws Exception {
     assertEquals("[fd00::1]:443", new ServerAddress("fd00::1", 443).authority());
     assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null);
@@ -307,7 +323,7 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("reaches a server by its name")
+  @DisplayName("The pod source connects to an API server by its host name")
   void name() throws Exception {
     TestAuthority named = TestAuthority.named("kubernetes");
     TestAuthority.trust(directory.resolve("ca.crt"), named);
@@ -319,7 +335,9 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("prints the commands for the Role after a 403")
+  @DisplayName(
+      "After status 403, the pod source's message gives the kubectl commands that create the Role"
+          + " and its binding")
   void forbidden() {
     server.reply(403, status("pods is forbidden"));
     assertEquals(
@@ -331,7 +349,8 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("reports a refused token as denied access, even on a later page")
+  @DisplayName(
+      "A pod lookup throws AccessDeniedException if the token is rejected, even on a later page")
   void unauthorized() {
     server.reply(200, page("next"));
     server.reply(401, status("Unauthorized"));
@@ -341,7 +360,9 @@ class KubernetesPodSourceTest {
 
   @ParameterizedTest
   @CsvSource({"401, token", "404, instead of 200", "302, instead of 200", "500, etcd", "429, many"})
-  @DisplayName("gives the same message for the same status, and follows no redirect")
+  @DisplayName(
+      "A pod lookup fails with the same message each time for the same HTTP status, and follows no"
+          + " redirect")
   void statuses(int status, String expected) {
     server.reply(status, status("at 10:00"), "Location: /elsewhere");
     server.reply(status, status("at 10:01"), "Location: /elsewhere");
@@ -351,7 +372,9 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("shows the server's message about a selector, bounded and as plain text")
+  @DisplayName(
+      "A pod lookup reports the server's message about an invalid selector, truncated and without"
+          + " control characters")
   void badSelector() {
     server.reply(400, status("unable to parse requirement:\\n\\u001b" + "x".repeat(2_000)));
     assertTrue(assertFails("(unable to parse requirement:??xxx", this::list).length() < 400);
@@ -361,7 +384,9 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("shows no token that a server echoes, wherever it stands")
+  @DisplayName(
+      "The pod source's error messages never contain the token, in whichever part of a response the"
+          + " server echoes it")
   void echo() {
     for (String echo : List.of(TOKEN, SIGNATURE, "x".repeat(280) + SIGNATURE)) {
       server.reply(400, status(echo));
@@ -381,7 +406,9 @@ class KubernetesPodSourceTest {
 
   @ParameterizedTest
   @CsvSource({"429, 3, 3", "503, 1, 1", "504, 2, 2", "429, 999999999999999999, 60"})
-  @DisplayName("sends nothing until Retry-After is over, and fails with the same message meanwhile")
+  @DisplayName(
+      "The pod source sends no request until Retry-After has passed, and lookups fail with the same"
+          + " message meanwhile")
   void retryAfter(int status, String header, int seconds) throws IOException {
     server.reply(status, status("later"), "Retry-After: " + header);
     server.reply(200, ONE_POD);
@@ -396,7 +423,7 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("has one deadline for all pages")
+  @DisplayName("A pod lookup has one deadline for all pages together")
   void deadline() {
     for (int i = 0; i < 3; i++) {
       server.reply(
@@ -410,7 +437,9 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("doubles its deadline after each slow reply, up to 60 s, and blames no network")
+  @DisplayName(
+      "The pod source doubles its timeout after each slow reply, up to 60 s, and does not report a"
+          + " network problem")
   void deadlineGrows() {
     for (int seconds : List.of(4, 8, 16, 32, 60, 60)) {
       assertDeadline(seconds);
@@ -419,7 +448,9 @@ class KubernetesPodSourceTest {
 
   @ParameterizedTest
   @CsvSource({"0, 4", "5, 10", "31, 60"})
-  @DisplayName("gives the next list twice what the last one took, between 4 s and 60 s")
+  @DisplayName(
+      "The timeout of a pod lookup is twice the duration of the previous lookup, but between 4 s"
+          + " and 60 s")
   void deadlineFollowsSuccess(int took, int next) throws IOException {
     List.of(4, 8, 16).forEach(this::assertDeadline);
     replyAfter(took);
@@ -428,7 +459,8 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("keeps its deadline after a failure that is not a slow reply")
+  @DisplayName(
+      "The pod source leaves its timeout unchanged after a failure other than a slow reply")
   void deadlineStays() {
     assertDeadline(4);
     server.reply(500, status("etcd"));
@@ -437,7 +469,7 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("gives up on a server that never answers the handshake")
+  @DisplayName("A pod lookup times out if the server never answers the TLS handshake")
   void silent() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getAllByName(LOOPBACK)[0])) {
       String port = "" + silent.getLocalPort();
@@ -453,14 +485,18 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("says that a stopped server does not answer")
+  @DisplayName(
+      "If the API server is stopped, a pod lookup fails with a message that the server does not"
+          + " answer")
   void stopped() throws Exception {
     server.stop();
     assertFails("the API server at 127.0.0.1 does not answer: there is no connection", this::list);
   }
 
   @Test
-  @DisplayName("ends when its virtual thread is interrupted, and counts that as a slow reply")
+  @DisplayName(
+      "A pod lookup ends when its virtual thread is interrupted, and the next lookup gets a longer"
+          + " timeout")
   void interrupted() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);
     server.reply(out -> asked.countDown());

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random input comes from a seed, which {@code -Dfuzz.seed=N} replaces. */
-@DisplayName("The parsers of HTTP and JSON")
+@DisplayName("The HTTP and JSON parsers")
 class ParsersTest {
 
   private static final long SEED = Long.getLong("fuzz.seed", 20_261_227);
@@ -34,7 +34,7 @@ class ParsersTest {
   private final Random random = new Random(SEED);
 
   @Test
-  @DisplayName("skip any JSON value, and read the string after it as it was written")
+  @DisplayName("The JSON reader skips any value, and then reads the following string correctly")
   void roundTrip() throws IOException {
     for (int i = 0; i < 1_000; i++) {
       String text = randomText();
@@ -46,7 +46,7 @@ class ParsersTest {
   }
 
   @Test
-  @DisplayName("read a body in chunks of any size")
+  @DisplayName("The HTTP parser reads a body in chunks of any size")
   void chunks() throws IOException {
     for (int size = 1; size <= PAGE.length(); size++) {
       assertEquals(PAGE, body(Samples.chunked(PAGE, size)));
@@ -56,7 +56,7 @@ class ParsersTest {
   }
 
   @Test
-  @DisplayName("take no beginning of a response for all of it")
+  @DisplayName("The HTTP and JSON parsers refuse a response that is truncated at any position")
   void truncation() throws IOException {
     for (String response : responses()) {
       assertEquals(1, countPods(response));
@@ -69,7 +69,9 @@ class ParsersTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("read or refuse a damaged response, page or token")
+  @DisplayName(
+      "The HTTP and JSON parsers either read or refuse a damaged response, page or token, and throw"
+          + " no unexpected exception")
   void mutations() {
     List<String> samples =
         Stream.concat(responses().stream(), Stream.of(PAGE, Samples.CLAIMS)).toList();
@@ -91,7 +93,7 @@ class ParsersTest {
         "", "[1,]", "[,1]", "[1 2]", "[[]1]", "[}", "{]", "{\"a\"}", "{\"a\":}", "{\"a\":1,}",
         "{a:1}", "01", "1.", "-", "+1", "nul", "\"\n\"", "\"\\x\"", "\"\\u12g4\"", "1 1"
       })
-  @DisplayName("refuse malformed JSON, even where it is skipped")
+  @DisplayName("The JSON reader refuses malformed JSON, even in a value that it skips")
   void malformedJson(String document) {
     assertThrows(ProtocolException.class, () -> skip(document));
   }
@@ -110,13 +112,15 @@ class ParsersTest {
         CHUNKED + "-1\r\n\r\n",
         CHUNKED + "ffffffffffffffff\r\n"
       })
-  @DisplayName("refuse malformed HTTP")
+  @DisplayName("The HTTP parser refuses a malformed response")
   void malformedHttp(String response) {
     assertThrows(ProtocolException.class, () -> body(response));
   }
 
   @Test
-  @DisplayName("bound the depth, kept strings, literals, lines and headers")
+  @DisplayName(
+      "The HTTP and JSON parsers limit the nesting depth, the length of strings, literals and"
+          + " lines, and the number of headers")
   void limits() throws IOException {
     int depth = JsonReader.MAX_DEPTH;
     skip("[".repeat(depth) + "]".repeat(depth));

@@ -46,14 +46,18 @@ class PodListTest {
           false | "state":{"waiting":{"reason":"ImagePullBackOff"}},"lastState":{},"restartCount":0
           false | "state":{"waiting":{"reason":"ContainerCreating"}},"containerID":""
           """)
-  @DisplayName("has a pod once its container has been created, whatever that does now")
+  @DisplayName(
+      "A pod list includes a pod once its container has been created, whatever the container's"
+          + " current state")
   void containerStates(boolean listed, String status) throws IOException {
     String pod = POD.replace(RUNNING, "{\"name\":\"app\"," + status + "}");
     assertEquals(listed ? LISTED : List.of(), addresses(pod));
   }
 
   @Test
-  @DisplayName("waits for each container of the spec, but not for init or ephemeral containers")
+  @DisplayName(
+      "A pod list includes a pod only when all its containers have been created, not counting init"
+          + " and ephemeral containers")
   void allContainers() throws IOException {
     String two = POD.replace("\"containers\":[", "\"containers\":[{\"name\":\"proxy\"},");
     assertEquals(List.of(), addresses(two));
@@ -70,7 +74,7 @@ class PodListTest {
 
   @ParameterizedTest
   @CsvSource({"Running,true", "Pending,true", "Unknown,true", "Succeeded,false", "Failed,false"})
-  @DisplayName("has a pod, also a terminating one, until it has finished")
+  @DisplayName("A pod list includes a pod, even a terminating pod, until the pod has finished")
   void phases(String phase, boolean listed) throws IOException {
     String terminating = "\"deletionTimestamp\":\"2026-01-01T00:00:00Z\",\"creationTimestamp\"";
     String pod = POD.replace("Running", phase).replace("\"creationTimestamp\"", terminating);
@@ -78,7 +82,7 @@ class PodListTest {
   }
 
   @Test
-  @DisplayName("has each address of a pod once, as InetAddress spells it")
+  @DisplayName("A pod list contains each address of a pod once, formatted as by InetAddress")
   void addressForms() throws IOException {
     assertEquals(
         List.of("10.0.0.1:7400", "[fd00:0:0:0:0:0:0:a]:7400"),
@@ -93,13 +97,13 @@ class PodListTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"localhost", "cafe", "1.2.3", "1.2.3.256", "01.2.3.4", ":::", "::1%lo", "[::1]"})
-  @DisplayName("fails as a whole if an address is no literal")
+  @DisplayName("A whole pod list is refused if a pod's address is not an IP literal")
   void malformedAddress(String ip) {
     assertThrows(ProtocolException.class, () -> addresses(POD, pod("b", ip)));
   }
 
   @Test
-  @DisplayName("fails as a whole if a name or a UID is missing, malformed or too long")
+  @DisplayName("A whole pod list is refused if a name or a UID is empty, malformed or too long")
   void malformedNames() {
     for (String value : List.of("\"a\"", "\"uid-a\"", "\"node-1\"", "\"app\"")) {
       for (String bad : List.of("", "a\\nb", "a b", "a".repeat(254))) {
@@ -122,13 +126,13 @@ class PodListTest {
         "{\"kind\":\"PodList\",\"items\":[{}]}",
         "{\"kind\":\"PodList\",\"items\":[]}{}"
       })
-  @DisplayName("is never made of another reply")
+  @DisplayName("A response that is not a valid pod list is refused")
   void otherReply(String body) {
     assertThrows(ProtocolException.class, () -> new PodList(7400).readPage(stream(body)));
   }
 
   @Test
-  @DisplayName("has at most 1,000 pods in all its pages")
+  @DisplayName("A pod list is refused if its pages contain more than 1,000 pods in total")
   void podLimit() throws IOException {
     PodList list = new PodList(7400);
     list.readPage(stream(page("next", String.join(",", Collections.nCopies(1_000, POD)))));
@@ -137,7 +141,7 @@ class PodListTest {
   }
 
   @Test
-  @DisplayName("has at most 50 pages")
+  @DisplayName("A pod list is refused if it has more than 50 pages")
   void pageLimit() throws IOException {
     PodList list = new PodList(7400);
     for (int i = 1; i < PodList.MAX_PAGES; i++) {
@@ -148,7 +152,7 @@ class PodListTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("has at most 64 MiB in all its pages")
+  @DisplayName("A pod list is refused if its pages total more than 64 MiB")
   void byteLimit() throws IOException {
     String page = page("next", POD.replace("owner\"", "x".repeat(2 << 20) + "\""));
     PodList list = new PodList(7400);
@@ -159,7 +163,8 @@ class PodListTest {
   }
 
   @Test
-  @DisplayName("keeps a bounded number of containers and addresses of a pod")
+  @DisplayName(
+      "A pod list is refused if a pod has more than 256 containers or more than 8 addresses")
   void podParts() {
     String names = repeat("{\"name\":\"c%d\"},", PodItem.MAX_CONTAINERS);
     String ips = repeat("{\"ip\":\"10.1.0.%d\"},", PodItem.MAX_ADDRESSES);
