@@ -30,13 +30,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The builder")
+@DisplayName("ElectionBuilder")
 class ElectionBuilderTest {
 
   private static final Path DIRECTORY = Path.of("state");
 
   @Test
-  @DisplayName("passes its settings to the engine")
+  @DisplayName(
+      "The builder passes the members, settings, transport, storage and listeners to the engine")
   void planOfAFounder() {
     ElectionListener listener = (at, event) -> {};
     PlainTransport transport = new PlainTransport();
@@ -62,7 +63,7 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName("gives a joining member no founders")
+  @DisplayName("The plan of a joining member has no founders")
   void planOfAJoiner() {
     ElectionPlan plan = plan(joining("place-4"));
 
@@ -72,7 +73,8 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName("passes a member that finds the founders no list, but the supplier")
+  @DisplayName(
+      "With expectMembers, the plan has the supplier of members instead of a list of founders")
   void planOfOneThatExpectsOthers() {
     Supplier<List<Member>> supplier = List::of;
     ElectionPlan plan = plan(expecting(3, supplier).priority(7));
@@ -91,7 +93,7 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName("changes each setting without changing the others")
+  @DisplayName("Each setter of the builder changes its own setting and no other")
   void everySetting() {
     ElectionSettings settings =
         plan(valid()
@@ -126,7 +128,8 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName("reports all faults together, each with its setting, value and rule")
+  @DisplayName(
+      "start() reports all configuration errors together, each with its setting, value and rule")
   void allFaultsTogether() {
     ElectionBuilder builder =
         Election.builder("x")
@@ -148,7 +151,7 @@ class ElectionBuilderTest {
     }
   }
 
-  /** Builders, and the only fault of each. */
+  /** Builders with invalid members, each with the only error that it must report. */
   static Stream<Arguments> refusedMembers() {
     String address = "address of member 'd' is ";
     String rule = "; " + PlainTransport.RULE;
@@ -179,7 +182,7 @@ class ElectionBuilderTest {
             address + "'" + oversized + "'; expected 1 to 512 bytes of UTF-8"));
   }
 
-  /** As above. */
+  /** Builders with invalid settings, each with the only error that it must report. */
   static Stream<Arguments> refusedSettings() {
     String priority = "; expected 0 (a witness, which votes and never leads) to 1000000";
     String joining =
@@ -213,21 +216,24 @@ class ElectionBuilderTest {
 
   @ParameterizedTest(name = "{1}")
   @MethodSource({"refusedMembers", "refusedSettings"})
-  @DisplayName("refuses what no member can start with, and says what it expects")
+  @DisplayName(
+      "The builder refuses an invalid member or setting, and the error states what is expected")
   void refused(ElectionBuilder builder, String expected) {
     assertEquals(List.of(expected), faults(builder).stream().map(Fault::toString).toList());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a b", "a=b", "ü", "-n", ""})
-  @DisplayName("refuses ids that are empty or have other characters")
+  @DisplayName("The builder refuses a member id that is empty or has invalid characters")
   void ids(String id) {
     refused(
         valid().member(id, "place-9"), "member id is '%s'; %s".formatted(id, WireLimits.NAME_RULE));
   }
 
   @Test
-  @DisplayName("refuses a quiet time that a follower's timeout outlasts, and takes none at all")
+  @DisplayName(
+      "The builder refuses a yieldAfter that is below the longest election timeout, but accepts"
+          + " zero")
   void yieldAfter() {
     assertEquals(List.of(), faults(valid().yieldAfter(Duration.ZERO)));
     List<Fault> faults = faults(valid().yieldAfter(Duration.ofMillis(1)));
@@ -239,7 +245,8 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName("refuses a ceiling below the shortest election timeout, or out of bounds")
+  @DisplayName(
+      "The builder refuses a stretchUpTo below the shortest election timeout or above an hour")
   void stretchUpTo() {
     assertEquals(List.of(), faults(valid().stretchUpTo(Duration.ofMillis(150))));
     assertEquals(List.of(), faults(valid().stretchUpTo(Duration.ofHours(1))));
@@ -254,7 +261,8 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName("refuses a transport whose check of addresses fails")
+  @DisplayName(
+      "If a transport throws while it checks an address, the builder reports a configuration error")
   void transportThatFails() {
     TransportProvider failing =
         new PlainTransport(
@@ -267,7 +275,7 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName("refuses a cluster in which no member can lead, and requires one place of the vote")
+  @DisplayName("The builder requires a member that can lead, and exactly one storage for the vote")
   void members() {
     ElectionBuilder alone = withTransport(Election.builder("a")).volatileVotes();
     assertEquals(List.of("members"), settingsOf(faults(alone)));
@@ -281,7 +289,8 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName("names the missing module if no engine or no transport is installed")
+  @DisplayName(
+      "If no engine or transport is installed, start() fails with the names of the missing modules")
   void nothingInstalled() {
     ConfigurationException refusal =
         assertThrows(ConfigurationException.class, () -> members("a").volatileVotes().start());
@@ -294,7 +303,7 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName("refuses null at once and names the argument")
+  @DisplayName("The builder rejects a null argument immediately, with the name of the parameter")
   void nullIsRefused() {
     ElectionBuilder builder = valid();
     assertNamed("id", () -> Election.builder(null));

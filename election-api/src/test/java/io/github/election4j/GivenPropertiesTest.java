@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A builder from properties")
+@DisplayName("Election.builderFrom")
 class GivenPropertiesTest {
 
   private static final List<Member> BOTH = List.of(Member.of("a", "h:1"), Member.of("b", "h:2"));
@@ -72,7 +72,7 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("takes the keys of the command's options file")
+  @DisplayName("builderFrom accepts the same keys as the command's options file")
   void keys() {
     ElectionBuilder builder =
         builder(
@@ -98,7 +98,8 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("takes the members as a list with indexes, and by the plural")
+  @DisplayName(
+      "builderFrom accepts the members as an indexed list, under the key member or members")
   void lists() {
     for (String key : List.of("member", "members")) {
       ElectionBuilder indexed = builder("id=a", "state=s", key + "[0]=a=h:1", key + "[1]=b=h:2");
@@ -128,7 +129,9 @@ class GivenPropertiesTest {
         "replicas=h:1, | comma after its only entry",
         "replicas[0]=h:1¶replicas[2]=h:2 | without [1]"
       })
-  @DisplayName("refuses a list that was cut to one member")
+  @DisplayName(
+      "builderFrom refuses a list that looks truncated, has a gap in its indexes, or is given"
+          + " twice with different entries")
   void cutLists(String lines, String cause) {
     String identity = lines.startsWith("replicas") ? "replica-address=h:1¶" : "id=a¶state=s¶";
 
@@ -138,7 +141,8 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("has the rules of the options file for comments and blanks")
+  @DisplayName(
+      "builderFrom refuses a comment after a value and trims white space, as the options file does")
   void writtenText(@TempDir Path folder) throws IOException {
     for (String state : List.of("/v # votes", "/v ; votes", "/v;votes", "/v\u00a0// votes")) {
       List<String> faults = faults(builder("id=a", "member=a=h:1", "state=" + state));
@@ -153,7 +157,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("takes the first spelling from a function, and what Micronaut answers for indexes")
+  @DisplayName(
+      "builderFrom with a function uses the first spelling of a key, and copes with Micronaut's"
+          + " results for indexed keys")
   void frameworksAsFunctions() {
     assertEquals(
         Duration.ofSeconds(20),
@@ -189,7 +195,8 @@ class GivenPropertiesTest {
         "minElectionTimeout=1s | MIN..MAX",
         "tls-key=-----BEGIN PRIVATE KEY----- SECRET -----END | not its content"
       })
-  @DisplayName("ignores no other form of a setting, and shows no secret")
+  @DisplayName(
+      "builderFrom refuses a setting in an unsupported form, and the error contains no secret")
   void otherForms(String lines, String cause) {
     String faults = faults(builder(("id=a¶member=a=h:1¶state=s¶" + lines).split("¶"))).toString();
 
@@ -197,7 +204,7 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("shows no control character of a value")
+  @DisplayName("An error message replaces the control characters in a property's value")
   void plainMessages() {
     ElectionBuilder builder = builder("id=a\n\u001b[2Jb", "state=s");
 
@@ -208,7 +215,7 @@ class GivenPropertiesTest {
 
   @ParameterizedTest
   @CsvSource({"0s, 0", "0, 0", "PT20S, 20000", "pt0.5s, 500", "20 s, 20000", "0.5H, 1800000"})
-  @DisplayName("takes a duration as people write it")
+  @DisplayName("builderFrom accepts durations in common notations, such as 20 s, 0.5H and PT20S")
   void durations(String text, long millis) {
     assertEquals(
         Duration.ofMillis(millis),
@@ -224,7 +231,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("from a map refuses unknown keys with a suggestion, and does not show their values")
+  @DisplayName(
+      "builderFrom with a map refuses unknown keys with a suggestion, and does not print their"
+          + " values")
   void unknownKeys() {
     Map<String, String> properties =
         Map.of(
@@ -252,7 +261,7 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("from the environment skips the variables of Kubernetes and of the command")
+  @DisplayName("builderFrom skips the environment variables that Kubernetes and the command set")
   void environment() {
     Map<String, String> variables =
         Map.of(
@@ -274,7 +283,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("from a map takes nested values, defaults, and a key behind a byte-order mark")
+  @DisplayName(
+      "builderFrom with a map accepts nested values, default properties, and a key after a"
+          + " byte-order mark")
   void formsOfMaps() throws IOException {
     Map<String, Object> yaml =
         Map.of(
@@ -292,7 +303,7 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("from a map leaves a transport its own keys")
+  @DisplayName("builderFrom with a map accepts the keys that a custom transport reads")
   void keysOfTransport() {
     List<String> seen = new ArrayList<>();
     TransportProvider own =
@@ -322,7 +333,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("joins, or finds the founders")
+  @DisplayName(
+      "The properties joining, or expect with discover, configure a member without a list of"
+          + " founders")
   void withoutList() {
     assertEquals(
         List.of(), plan(builder("id=a", "state=s", "member=a=h:1", "joining=true")).founders());
@@ -333,7 +346,7 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("needs one key for a replica, which may be a list with indexes")
+  @DisplayName("The key replicas is enough to configure a replica, and may be an indexed list")
   void replica() {
     ElectionPlan plan = plan(builder("replicas=127.0.0.1:1"));
     assertEquals(Member.of("127.0.0.1:1", "127.0.0.1:1"), plan.self());
@@ -344,7 +357,7 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("passes the staleness and the first term on to the engine")
+  @DisplayName("builderFrom passes replica-staleness and first-term-from-clock to the engine")
   void startOptions() {
     StartOptions replica =
         options(
@@ -360,7 +373,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("passes the least number of founders on, and refuses one that cannot be reached")
+  @DisplayName(
+      "builderFrom passes minimum-founders to the engine, and refuses a number that cannot be"
+          + " reached")
   void minimumFounders() {
     assertEquals(1, options(builder("replicas=127.0.0.1:1")).minimumFounders());
     assertEquals(
@@ -383,7 +398,8 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("passes a replica's zone on, and refuses one that is blank or too long")
+  @DisplayName(
+      "builderFrom passes replica-zone to the engine, and a blank or overlong zone is refused")
   void replicaZone() {
     assertEquals(Optional.empty(), options(builder("replicas=127.0.0.1:1")).replicaZone());
     for (String zone : List.of("eu-west-1a", "Rack 7", "n".repeat(253))) {
@@ -426,7 +442,7 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("gives the other settings to a replica whose list comes from a call")
+  @DisplayName("The properties also apply to a replica whose list is set by calling replicas()")
   void replicaByCall() {
     ElectionPlan plan =
         plan(builder("group=web", "replica-address=h:2").replicas(() -> List.of("h:1", "h:2")));
@@ -436,7 +452,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("refuses each key that a replica would ignore, and the keys of replicas without one")
+  @DisplayName(
+      "builderFrom refuses keys that a replica would ignore, and replica keys without the key"
+          + " replicas")
   void ignoredKeys() {
     for (String line :
         List.of(
@@ -465,7 +483,8 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("reports the faults of form and of rules together, by key and value")
+  @DisplayName(
+      "builderFrom reports malformed values and broken rules together, each with its key and value")
   void allFaults() {
     List<String> faults =
         faults(
@@ -491,7 +510,7 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("needs no state directory if it gets another place for the vote")
+  @DisplayName("The key state is not required if volatileVotes() is called on the builder")
   void otherStorage() {
     assertEquals(
         new ElectionPlan.Storage.Volatile(),
@@ -499,7 +518,7 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("refuses TLS for a transport that would ignore it")
+  @DisplayName("builderFrom refuses TLS settings if the transport does not support them")
   void ignoredTls() {
     assertEquals(
         List.of("tls-cert is given; transport 'plain' does not support it"),
@@ -507,7 +526,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("names the key of an address that the transport refuses")
+  @DisplayName(
+      "If the transport refuses an address, the error contains the key under which the address was"
+          + " given")
   void namesTheKeyOfAnAddress() {
     ElectionBuilder builder =
         builder("id=a", "members=a=http://h:1", "state=s", "eligible=False", "yield-after=0ms")
@@ -518,7 +539,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("takes a task grace of up to an hour, and states the true limits")
+  @DisplayName(
+      "task-grace may be up to an hour and close-timeout up to 90 minutes, and the errors state"
+          + " these limits")
   void longGrace() {
     for (int minutes : List.of(40, 45, 60)) {
       assertEquals(
@@ -545,7 +568,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("gives a fault the same key as a builder without properties does")
+  @DisplayName(
+      "A configuration error maps to the same key whether the builder was created from properties"
+          + " or not")
   void keysOfFaults() {
     for (ElectionBuilder builder :
         List.of(builder("id=a", "members=a=h:1"), Election.builder("a").member("a", "h:1"))) {
@@ -573,7 +598,8 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("names replicas as the alternative if no key says who the member is")
+  @DisplayName(
+      "If neither an id nor replicas are configured, the error suggests replicas as an alternative")
   void nobody() {
     for (ElectionBuilder builder :
         List.of(
@@ -601,7 +627,8 @@ class GivenPropertiesTest {
         "[%s, %s]",
         "'[ \"%s\", \"%s\", ]'"
       })
-  @DisplayName("reads a list as people write it, and as the builder does")
+  @DisplayName(
+      "Properties and replicas() both accept lists with commas, white space, quotes or brackets")
   void writtenLists(String form) {
     String replicas = form.formatted("[::1]:1", "127.0.0.1:2");
     for (ElectionBuilder builder :
@@ -626,7 +653,8 @@ class GivenPropertiesTest {
         "\"%s,\" | only entry",
         "[%s, ] | only entry"
       })
-  @DisplayName("names the punctuation for which it refuses a list, in one fault")
+  @DisplayName(
+      "A list with wrong punctuation is refused with a single error that describes the punctuation")
   void punctuation(String form, String cause) {
     String replicas = form.formatted("127.0.0.1:1", "127.0.0.1:2");
     for (ElectionBuilder builder :
@@ -641,7 +669,7 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("refuses a long list of brackets without a stack overflow")
+  @DisplayName("A list of 20,000 bracketed addresses is refused without a stack overflow")
   void manyBrackets() {
     assertEquals(1, faults(builder("replicas=[" + "[::1]:1,".repeat(20_000) + "]")).size());
   }

@@ -19,11 +19,12 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Suppliers of members:")
+@DisplayName("MemberSuppliers")
 class MemberSuppliersTest {
 
   @Test
-  @DisplayName("each address behind a name is a member, with its address as its id")
+  @DisplayName(
+      "MemberSuppliers.dns returns a member for each address of a name, with the address as its id")
   void addressesAreMembers() {
     assertEquals(
         List.of(Member.of("127.0.0.1", "127.0.0.1:7400")),
@@ -34,7 +35,9 @@ class MemberSuppliersTest {
   }
 
   @Test
-  @DisplayName("an unknown name causes an exception, not an empty cluster")
+  @DisplayName(
+      "MemberSuppliers.dns throws for a name that cannot be resolved, instead of returning no"
+          + " members")
   void unknownName() {
     // The JDK rejects a malformed IPv6 literal without asking a name server.
     assertThrows(
@@ -42,7 +45,7 @@ class MemberSuppliersTest {
   }
 
   @Test
-  @DisplayName("a blank name is refused, because the JDK resolves it to this machine")
+  @DisplayName("MemberSuppliers refuses a blank name, because the JDK resolves it to this machine")
   void blankName() {
     for (String blank : List.of("", " ")) {
       assertThrows(IllegalArgumentException.class, () -> MemberSuppliers.dns(blank, 7400));
@@ -51,7 +54,7 @@ class MemberSuppliersTest {
   }
 
   @Test
-  @DisplayName("a port out of range is refused")
+  @DisplayName("MemberSuppliers refuses a port that is out of range")
   void port() {
     assertThrows(IllegalArgumentException.class, () -> MemberSuppliers.dns("localhost", 0));
     assertThrows(IllegalArgumentException.class, () -> MemberSuppliers.dns("localhost", 65_536));
@@ -59,7 +62,9 @@ class MemberSuppliersTest {
   }
 
   @Test
-  @DisplayName("each host behind a name is a member, with its own name as its id at any address")
+  @DisplayName(
+      "MemberSuppliers.hosts uses each host's name as its member id, even after the host's address"
+          + " changes")
   void hostsAreMembers() throws Exception {
     Names names = new Names();
     names.lead("web-1.web", "web-1.web.default.svc.cluster.local", "10.0.0.2");
@@ -76,7 +81,8 @@ class MemberSuppliersTest {
   }
 
   @Test
-  @DisplayName("a host without a reverse DNS name, or with a wrong one, causes an exception")
+  @DisplayName(
+      "MemberSuppliers.hosts throws if a host has no reverse DNS name, or a wrong reverse DNS name")
   void hostsWithoutNames() throws Exception {
     Names nameless = new Names();
     nameless.lead("one.web", "10.0.0.1", "10.0.0.1");
@@ -95,7 +101,9 @@ class MemberSuppliersTest {
   }
 
   @Test
-  @DisplayName("a reverse DNS name of another service costs no numbered or known host its place")
+  @DisplayName(
+      "MemberSuppliers.hosts keeps a numbered or already known host whose reverse DNS name belongs"
+          + " to another service")
   void hostsWithASecondService() throws Exception {
     Names names = new Names();
     names.lead("pod-0.web", "pod-0.web.default.svc", "10.0.0.1");
@@ -112,7 +120,9 @@ class MemberSuppliersTest {
   }
 
   @Test
-  @DisplayName("a name of the service that does not resolve is not skipped")
+  @DisplayName(
+      "MemberSuppliers.hosts throws if a host name of the service does not resolve, instead of"
+          + " skipping the host")
   void hostsWithAFailingLookup() throws Exception {
     Names names = new Names();
     names.lead("web-0.web", "web-0.web.default.svc", "10.0.0.1");
@@ -127,7 +137,7 @@ class MemberSuppliersTest {
         .getMessage();
   }
 
-  /** The name {@code web} resolves to all hosts. */
+  /** A fake name service, in which the name {@code web} resolves to the addresses of all hosts. */
   private static final class Names implements ServiceHosts.NameService {
 
     private final Map<String, InetAddress> addresses = new LinkedHashMap<>();

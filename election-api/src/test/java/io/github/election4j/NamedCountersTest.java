@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The named counters")
+@DisplayName("NamedCounters")
 class NamedCountersTest {
 
   private static final String BY_NAME =
@@ -92,13 +92,14 @@ class NamedCountersTest {
   }
 
   @Test
-  @DisplayName("have each number under its released name")
+  @DisplayName("NamedCounters.byName returns each counter under its released name")
   void byName() {
     assertEquals(BY_NAME, text(named(each(Map.of("over-limit-x", 25L))).byName()));
   }
 
   @Test
-  @DisplayName("have each number under its path in the records")
+  @DisplayName(
+      "NamedCounters.byPath returns each counter under its path in the ElectionCounters records")
   void byPath() throws ReflectiveOperationException {
     ElectionCounters counters = each(Map.of("over-limit-x", 25L));
     Map<String, Double> expected =
@@ -135,7 +136,9 @@ class NamedCountersTest {
   }
 
   @Test
-  @DisplayName("show a further counter under one name in both forms, and refuse an invalid one")
+  @DisplayName(
+      "A counter that is added to NamedCounters appears in byName and byPath, and an invalid"
+          + " counter is refused")
   void further() {
     NamedCounters more = named(each(Map.of())).with("further", 3);
     assertEquals(3, more.byName().get("further"));
@@ -145,7 +148,9 @@ class NamedCountersTest {
   }
 
   @Test
-  @DisplayName("leave out what a transport counts under no name, or under one of ours")
+  @DisplayName(
+      "NamedCounters omits a transport's counter if it is negative, or if its name is invalid or"
+          + " reserved")
   void customTransport() {
     assertEquals(
         named(each(Map.of())).byName(),
@@ -154,7 +159,8 @@ class NamedCountersTest {
 
   @Test
   @DisplayName(
-      "travel with times, eligibility and cautions under the released keys, and come apart again")
+      "A MemberReport encodes counters, times, ineligibility and cautions under the released keys,"
+          + " and decodes them again")
   void report() {
     Map<String, Long> sent =
         new MemberReport(
@@ -177,7 +183,8 @@ class NamedCountersTest {
   }
 
   @Test
-  @DisplayName("cannot make a member look ineligible, or report a caution")
+  @DisplayName(
+      "A MemberReport drops counters whose names would be read as an ineligibility or a caution")
   void forged() {
     assertEquals(
         Map.of(),
@@ -198,7 +205,9 @@ class NamedCountersTest {
   }
 
   @Test
-  @DisplayName("fit into a message when every kind has occurred, and a transport counts much")
+  @DisplayName(
+      "A MemberReport with too many counters is cut to the limit, and keeps its ineligibility and"
+          + " cautions")
   void fits() {
     Map<String, Long> transport = new LinkedHashMap<>();
     for (int name = 0; name < 2 * WireLimits.MAX_COUNTERS; name++) {

@@ -11,12 +11,14 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A transport that checks addresses by a rule of the test and opens nothing. */
+/**
+ * A transport that validates addresses with a rule that the test supplies, and cannot be opened.
+ */
 record PlainTransport(Function<String, Optional<String>> rule) implements TransportProvider {
 
   static final String RULE = "expected an address that begins with place-";
 
-  /** Addresses begin with "place-". */
+  /** Accepts only addresses that begin with "place-". */
   PlainTransport() {
     this(address -> address.startsWith("place-") ? Optional.empty() : Optional.of(RULE));
   }

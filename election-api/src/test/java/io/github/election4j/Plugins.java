@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.spi.ToolProvider;
 
 /**
- * Providers that a test writes, compiles and installs, in a module of their own or on a class path.
- * The builder then finds them like those of users. Classes of the tests would belong to the module
- * of the API.
+ * Writes, compiles and installs service providers for a test, in a separate module or on a class
+ * path. The builder then finds these providers as it finds those of users. Ordinary test classes
+ * cannot serve this purpose, because they belong to the module of the API.
  */
 record Plugins(Path folder) {
 
@@ -36,7 +36,7 @@ record Plugins(Path folder) {
       }
       """;
 
-  /** Its elections say who they are over which transport. */
+  /** An engine whose elections return "MEMBER over TRANSPORT" from {@code toString}. */
   private static final String ENGINE =
       """
       public Election start(ElectionPlan plan) {
@@ -84,7 +84,10 @@ record Plugins(Path folder) {
   private static final String FAILS =
       "if (true) throw new IllegalStateException(\"out of order\");";
 
-  /** Those of a transport, with its name as Java has it; without one, its constructor fails. */
+  /**
+   * Adds a transport provider. {@code name} is the Java expression that its {@code name()} returns.
+   * If {@code name} is empty, the provider's constructor throws.
+   */
   Plugins transport(String type, String name) throws IOException {
     return provider(
         type,
@@ -98,8 +101,8 @@ record Plugins(Path folder) {
   }
 
   /**
-   * Its pod is "own". It lists pods of both families, fails for the selector "down", and once for
-   * "slow".
+   * Adds a pod source whose own pod is "own". The source lists pods with IPv4 and IPv6 addresses.
+   * It always fails for the selector "down", and fails once for the selector "slow".
    */
   Plugins podSource() throws IOException {
     return provider("Pods", "PodSource", "", POD_SOURCE);
@@ -137,7 +140,10 @@ record Plugins(Path folder) {
         .findLoader(name);
   }
 
-  /** Compiles the providers for the class path, and returns a loader that finds the named ones. */
+  /**
+   * Compiles the providers for the class path, and returns a loader that finds the classes in
+   * {@code providers}.
+   */
   URLClassLoader installOnClassPath(String service, String... providers) throws IOException {
     Path classes = compile("--class-path");
     Path services = Files.createDirectories(classes.resolve("META-INF/services"));

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A list of pods")
+@DisplayName("A replica list of Kubernetes pods")
 class PodListTest {
 
   private static ClassLoader withSource;
@@ -70,7 +70,9 @@ class PodListTest {
             + " kubernetes:app.kubernetes.io/name=report,tier!=web:1",
         "kubernetes:app in (a, b),!canary:1 | kubernetes:app in (a,b),!canary:1"
       })
-  @DisplayName("is read as people type it, and has no staleness")
+  @DisplayName(
+      "A pod list is parsed regardless of spaces and of the case of its prefix, and has a"
+          + " staleness of zero")
   void isRead(String text, String read) {
     ReplicaList list = ReplicaList.parse(text);
     assertEquals(read, list.toString());
@@ -90,7 +92,7 @@ class PodListTest {
         "kubernetes://app=report:7400",
         "kubernetes:app=a&watch=1:7400"
       })
-  @DisplayName("is refused with an example if the selector or the port is missing or wrong")
+  @DisplayName("A pod list with a missing or invalid selector or port is refused with an example")
   void isRefused(String text) {
     String message =
         assertThrows(IllegalArgumentException.class, () -> ReplicaList.parse(text)).getMessage();
@@ -98,14 +100,16 @@ class PodListTest {
   }
 
   @Test
-  @DisplayName("does not take the place of a host named kubernetes")
+  @DisplayName("A host named kubernetes is not mistaken for a pod list")
   void leavesHostNames() {
     assertTrue(ReplicaList.parse("kubernetes:7400").isDnsName());
     assertTrue(ReplicaList.parse("kubernetes:7400, other:7400").isFixed());
   }
 
   @Test
-  @DisplayName("has each pod once, also one without an address of the preferred family")
+  @DisplayName(
+      "A pod list contains each pod once, even a pod without an address of the preferred IP"
+          + " version")
   void hasEachPodOnce() {
     ReplicaList list = ReplicaList.parse("kubernetes:app=report:1");
     assertEquals(List.of("127.0.0.1:1", "127.0.0.3:1", "[fd00:0:0:0:0:0:0:2]:1"), addresses(list));
@@ -115,14 +119,17 @@ class PodListTest {
   }
 
   @Test
-  @DisplayName("fails with the message of its source")
+  @DisplayName(
+      "If the pod source fails, the pod list throws an exception with the source's message")
   void fails() {
     ReplicaList list = ReplicaList.parse("kubernetes:down:1");
     assertEquals("no reply", assertThrows(UncheckedIOException.class, list::members).getMessage());
   }
 
   @Test
-  @DisplayName("gives a replica the address of its own pod, by a call and by a property")
+  @DisplayName(
+      "A replica with a pod list uses the address of its own pod, whether configured by replicas()"
+          + " or by a property")
   void givesOwnAddress() {
     String text = "kubernetes:app=report,tier=worker:1";
     for (ElectionBuilder builder :
@@ -134,7 +141,9 @@ class PodListTest {
   }
 
   @Test
-  @DisplayName("is requested again for the own address if the first request fails")
+  @DisplayName(
+      "A starting replica requests the pod list again if the first request for its own address"
+          + " fails")
   void repeatsTheFirstRequest() {
     assertEquals(
         "127.0.0.3:1 over any",
@@ -142,7 +151,9 @@ class PodListTest {
   }
 
   @Test
-  @DisplayName("names the artifact that is missing")
+  @DisplayName(
+      "If no pod source is installed, the error for a pod list refers to the artifact"
+          + " election-kubernetes")
   void namesMissingArtifact() {
     restoreLoader();
     ElectionBuilder builder =

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("Starting a member")
+@DisplayName("The lookup of engines, transports and observers")
 class ProvidersTest {
 
   private static final String ENGINE_PROVIDED =
@@ -46,7 +46,9 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("finds the engine and the only transport with a name in a module")
+  @DisplayName(
+      "start() finds the engine and the only usable transport in a module, and skips a transport"
+          + " whose name is null")
   void onlyOneTransport() throws IOException {
     install("\"alpha\"", "null");
     assertEquals("a over alpha", builder().start().toString());
@@ -56,7 +58,8 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("refuses the library's engine in a child layer, and says that one layer is needed")
+  @DisplayName(
+      "start() refuses the library's engine if it is in a different module layer than the API")
   void engineInAnotherLayer() throws IOException {
     plugins.transport("Alpha", "\"alpha\"");
     Thread.currentThread()
@@ -72,7 +75,9 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("finds a transport by its name, even if another one is broken; prefers an instance")
+  @DisplayName(
+      "start() finds a transport by name even if another transport is broken, and prefers a given"
+          + " instance to a name")
   void byName() throws IOException {
     installThreeTransports();
     assertEquals("a over alpha", builder().transport("alpha").start().toString());
@@ -83,7 +88,9 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("requires a name if there are several transports, and lists them with their modules")
+  @DisplayName(
+      "If several transports are installed, start() requires a name, and lists the transports with"
+          + " their modules")
   void severalTransports() throws IOException {
     installThreeTransports();
     Fault fault = onlyFault(builder());
@@ -104,7 +111,9 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("takes the transport inmemory beside another one only by its name")
+  @DisplayName(
+      "If another transport is installed, the transport inmemory is used only when it is selected"
+          + " by name")
   void inMemoryGivesWay() throws IOException {
     install("\"inmemory\"", "\"alpha\"");
     assertEquals("a over alpha", builder().start().toString());
@@ -112,7 +121,7 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("refuses two transports of the same name")
+  @DisplayName("start() refuses two transports with the same name")
   void sameName() throws IOException {
     install("\"same\"", "\"same\"");
     assertEquals(
@@ -121,7 +130,9 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("finds an engine on the class path, even if another entry names a missing class")
+  @DisplayName(
+      "start() finds an engine on the class path even if the service file also lists a missing"
+          + " class")
   void classPath() throws IOException {
     try (URLClassLoader loader =
         plugins.installOnClassPath(
@@ -132,7 +143,7 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("refuses two engines and names both")
+  @DisplayName("start() refuses two installed engines, and the error lists both")
   void twoEngines() throws IOException {
     plugins.write("Another", "package plugins; public class Another extends Engine {}");
     use(
@@ -147,7 +158,9 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("names the artifact of a missing transport, and the option that an image needs")
+  @DisplayName(
+      "The error for a missing socket transport gives the artifact, and the --add-modules option"
+          + " for jlink")
   void ownTransportIsMissing() throws IOException {
     installThreeTransports();
 
@@ -162,7 +175,7 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("recognises a fat jar without the service file of a transport")
+  @DisplayName("start() detects a fat jar that has lost the service file of a transport")
   void lostServiceFile() throws IOException {
     plugins.write(
         "SocketTransport",
@@ -179,7 +192,7 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("searches for no engine if one is given")
+  @DisplayName("start() does not search for an engine if the builder was given an engine")
   void engineIsGiven() throws Exception {
     ClassLoader withEngine = plugins.installAsModule(ENGINE_PROVIDED);
     use(ClassLoader.getPlatformClassLoader());
@@ -192,7 +205,9 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("finds all observers, and reports the fault of a broken one to the engine")
+  @DisplayName(
+      "All observer providers are found, and a broken provider throws its error when the engine"
+          + " uses it")
   void observers() throws Exception {
     plugins.observer("First", true).observer("Broken", false).observer("Second", true);
     use(
@@ -215,7 +230,10 @@ class ProvidersTest {
     install("\"alpha\"", "", "\"beta\"");
   }
 
-  /** The engine and transports of these names, as Java has them; one without is broken. */
+  /**
+   * Installs the engine, and a transport for each name. A name is a Java expression, and an empty
+   * name creates a broken transport.
+   */
   private void install(String... names) throws IOException {
     List<String> types = new ArrayList<>();
     for (String name : names) {

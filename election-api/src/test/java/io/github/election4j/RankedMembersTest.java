@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Members ranked for many groups")
+@DisplayName("Member.rankedFor and Member.rankedEvenly")
 class RankedMembersTest {
 
   private static final int GROUPS = 20_000;
@@ -45,7 +45,9 @@ class RankedMembersTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 5, 7})
   @Tag("thorough")
-  @DisplayName("lead their shares within 10%, and so do the others when one is dead")
+  @DisplayName(
+      "rankedFor spreads the leaders of many groups evenly within 10%, and likewise the groups of"
+          + " a failed member")
   void shares(int count) {
     List<Member> members = members(count);
     Map<String, Integer> first = new HashMap<>();
@@ -62,7 +64,8 @@ class RankedMembersTest {
   }
 
   @Test
-  @DisplayName("have the same order on every JVM, whatever the order in which they are given")
+  @DisplayName(
+      "rankedFor returns the same order on every JVM, regardless of the order of its input")
   void sameEverywhere() {
     List<Member> members = members(3);
     assertEquals(List.of("node-0", "node-1", "node-2"), order(17, members));
@@ -70,7 +73,9 @@ class RankedMembersTest {
   }
 
   @Test
-  @DisplayName("keep a witness as it is, and have distinct priorities from 1 on")
+  @DisplayName(
+      "rankedFor leaves a witness unchanged, and gives the other members distinct priorities"
+          + " starting at 1")
   void priorities() {
     List<Member> members =
         List.of(
@@ -89,7 +94,10 @@ class RankedMembersTest {
     return IntStream.range(0, count).mapToObj(number -> "shard-" + number).toList();
   }
 
-  /** Asserts that the numbers of groups with each member at this place differ by at most one. */
+  /**
+   * Counts for each member the groups in which it has the rank {@code place}, and asserts that
+   * these counts differ by at most one.
+   */
   private static void assertWithinOne(
       Collection<List<Member>> groups, int place, List<Member> among) {
     LongSummaryStatistics shares =
@@ -107,7 +115,9 @@ class RankedMembersTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4, 5, 7})
   @Tag("thorough")
-  @DisplayName("evenly get first and second choices that differ by at most one group")
+  @DisplayName(
+      "With rankedEvenly, each member is first or second choice in the same number of groups, give"
+          + " or take one")
   void evenShares(int count) {
     List<Member> members = members(count);
     for (int groups = 0; groups <= 60; groups++) {
@@ -125,7 +135,9 @@ class RankedMembersTest {
   }
 
   @Test
-  @DisplayName("evenly do not depend on the order, and leave witnesses and observers unchanged")
+  @DisplayName(
+      "rankedEvenly does not depend on the order of its input, and leaves witnesses and observers"
+          + " unchanged")
   void evenInAnyOrder() {
     List<Member> members = new ArrayList<>(members(3));
     List<Member> others =
@@ -140,7 +152,7 @@ class RankedMembersTest {
   }
 
   @Test
-  @DisplayName("evenly prefer the same member as rankedFor in most of many groups")
+  @DisplayName("rankedEvenly prefers the same leader as rankedFor in over 95% of 1,000 groups")
   void evenMovesFewLeaders() {
     List<Member> members = members(3);
     long moved =

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A schedule")
+@DisplayName("Schedule")
 class ScheduleTest {
 
   private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
@@ -34,7 +34,10 @@ class ScheduleTest {
         .toList();
   }
 
-  /** Like a cron expression, it matches both occurrences of a local time. */
+  /**
+   * Returns a schedule that, like a cron expression, matches both occurrences of a repeated local
+   * time.
+   */
   private static Schedule matching(Predicate<ZonedDateTime> minute) {
     return Schedule.of(
         after ->
@@ -47,7 +50,7 @@ class ScheduleTest {
   }
 
   @Test
-  @DisplayName("with a period has the same ticks whenever a process starts")
+  @DisplayName("A periodic schedule has the same ticks regardless of when a process starts")
   void every() {
     Schedule schedule = Schedule.every(Duration.ofMinutes(10));
     List<String> expected = List.of("2026-01-01T12:10:00Z", "2026-01-01T12:20:00Z");
@@ -57,7 +60,7 @@ class ScheduleTest {
   }
 
   @Test
-  @DisplayName("at a time of day has one tick on the day on which summer time begins")
+  @DisplayName("A daily schedule has exactly one tick on the day when summer time begins")
   void dailyInAGap() {
     assertEquals(
         List.of("2026-03-28T01:30:00Z", "2026-03-29T01:30:00Z", "2026-03-30T00:30:00Z"),
@@ -65,7 +68,7 @@ class ScheduleTest {
   }
 
   @Test
-  @DisplayName("at a time of day has one tick on the day on which summer time ends")
+  @DisplayName("A daily schedule has exactly one tick on the day when summer time ends")
   void dailyInAnOverlap() {
     List<String> expected =
         List.of("2026-10-24T00:30:00Z", "2026-10-25T00:30:00Z", "2026-10-26T01:30:00Z");
@@ -77,7 +80,8 @@ class ScheduleTest {
   }
 
   @Test
-  @DisplayName("with hourly ticks continues through the hour that occurs twice")
+  @DisplayName(
+      "An hourly schedule ticks in both occurrences of the hour that repeats when summer time ends")
   void hourlyInAnOverlap() {
     assertEquals(
         List.of("2026-10-25T00:30:00Z", "2026-10-25T01:30:00Z", "2026-10-25T02:30:00Z"),
@@ -85,7 +89,7 @@ class ScheduleTest {
   }
 
   @Test
-  @DisplayName("with a fixed delay has no ticks")
+  @DisplayName("A schedule with a fixed delay has no ticks")
   void fixedDelay() {
     Schedule schedule =
         Schedule.fixedDelay(Duration.ofSeconds(2)).withInitialDelay(Duration.ofSeconds(3));
@@ -96,7 +100,9 @@ class ScheduleTest {
   }
 
   @Test
-  @DisplayName("keeps the time of atLeastOnceWithin, which needs ticks and must be positive")
+  @DisplayName(
+      "atLeastOnceWithin stores its window, and refuses a window of zero or a schedule with a"
+          + " fixed delay")
   void atLeastOnce() {
     Duration hour = Duration.ofHours(1);
     Schedule hourly = Schedule.every(hour);

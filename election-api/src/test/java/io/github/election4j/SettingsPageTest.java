@@ -27,21 +27,21 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The page about the settings")
+@DisplayName("The manual page settings.md")
 class SettingsPageTest {
 
   private static final Path PAGE = Path.of("..", "module-info-docs", "reference/settings.md");
 
-  /** Components of the records that the builder has another name for. */
+  /** Maps a component of the settings records to its name in the builder, where the two differ. */
   private static final Map<String, String> BUILDER_NAMES =
       Map.of("promise", "lease", "onShutdown", "handOverOnShutdown");
 
-  /** The key, and the default if that is one value. */
+  /** Matches a table row, and captures the key and, if it is a single value, the default. */
   private static final Pattern ROW =
       Pattern.compile("^\\| `([a-z-]+)` \\|[^|]*\\| (?:`([^`]*)` \\|)?", Pattern.MULTILINE);
 
   @Test
-  @DisplayName("has a row for each row of the table of settings, with its default, and no other")
+  @DisplayName("settings.md lists exactly the keys of Settings.ALL, each with its default")
   void tableOfSettings() throws IOException {
     Map<String, String> rows = new TreeMap<>();
     ROW.matcher(Files.readString(PAGE))
@@ -58,7 +58,7 @@ class SettingsPageTest {
   }
 
   @Test
-  @DisplayName("is about all components of the records of settings")
+  @DisplayName("Each component of the ElectionSettings records has a key in the table of settings")
   void tableIsComplete() {
     List<String> withoutKey =
         Stream.of(ElectionSettings.class, Timing.class, Lease.class, HandOver.class)
@@ -72,12 +72,12 @@ class SettingsPageTest {
   }
 
   @Test
-  @DisplayName("names each method of the builder")
+  @DisplayName("settings.md mentions each public method of ElectionBuilder")
   void methodsOfTheBuilder() throws IOException {
     String text = Files.readString(PAGE);
     Set<String> missing = new TreeSet<>();
     for (Method method : ElectionBuilder.class.getDeclaredMethods()) {
-      // Only the starter calls wording, which the Javadoc hides too.
+      // The method wording is exempt: only the starter calls it, and the Javadoc hides it too.
       boolean offered =
           Modifier.isPublic(method.getModifiers())
               && !method.isSynthetic()

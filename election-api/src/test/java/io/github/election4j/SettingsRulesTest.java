@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Settings")
+@DisplayName("The validation of ElectionSettings")
 class SettingsRulesTest {
 
   private static final ElectionSettings DEFAULTS = ElectionSettings.DEFAULTS;
@@ -35,21 +35,23 @@ class SettingsRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a", "A1", "node-1.example_org", "10.0.0.1:7400", "0"})
-  @DisplayName("take a group of letters, digits and . _ : -")
+  @DisplayName("A group name may contain letters, digits and the characters . _ : -")
   void plainGroups(String group) {
     assertEquals(List.of(), DEFAULTS.withGroup(group).faults());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", " ", "-a", ".a", "a b", "a=b", "a,b", "a/b", "é", "a\n", "a\u0000"})
-  @DisplayName("refuse a group with any other character")
+  @DisplayName(
+      "A group name is refused if it is empty, begins with punctuation or contains an invalid"
+          + " character")
   void oddGroups(String group) {
     assertEquals(
         List.of(new Fault("group", "'" + group + "'", WireLimits.NAME_RULE)),
         DEFAULTS.withGroup(group).faults());
   }
 
-  /** Settings, and the names of those that are refused. */
+  /** Pairs of settings and the names of the settings that must be refused. */
   static Stream<Arguments> rules() {
     Duration ages = Duration.ofSeconds(Long.MAX_VALUE);
     Duration back = Duration.ofSeconds(-1);
@@ -58,29 +60,30 @@ class SettingsRulesTest {
         arguments(DEFAULTS.withGroup("g".repeat(128)), ""),
         arguments(DEFAULTS.withGroup("g".repeat(129)), "group"),
         arguments(DEFAULTS.withMinimumQuorum(0), "minimumQuorum"),
-        // A heartbeat interval of at most half the shortest election timeout.
+        // The heartbeat interval must be at most half the shortest election timeout.
         arguments(
             DEFAULTS.withTiming(timing(250, 500, 600, 100)).withLease(lease(500, 0)), "lease"),
         arguments(DEFAULTS.withTiming(timing(76, 150, 300, 100)), "heartbeatInterval lease"),
-        // Two different election timeouts, the shorter first, and an RPC timeout below both.
+        // The minimum election timeout must be below the maximum, and at least the RPC timeout.
         arguments(DEFAULTS.withTiming(timing(50, 150, 151, 100)), ""),
         arguments(DEFAULTS.withTiming(timing(50, 150, 150, 100)), "maxElectionTimeout"),
         arguments(DEFAULTS.withTiming(timing(50, 300, 150, 100)), "maxElectionTimeout"),
         arguments(DEFAULTS.withTiming(timing(50, 150, 300, 150)), ""),
         arguments(DEFAULTS.withTiming(timing(50, 150, 300, 151)), "rpcTimeout"),
-        // A promise of at most that (design, section 4), and a lease of two heartbeat intervals.
+        // The promise must not exceed the shortest election timeout (design, section 4), and the
+        // lease must outlast two heartbeat intervals.
         arguments(DEFAULTS.withLease(lease(151, 0.1)), "lease"),
         arguments(DEFAULTS.withLease(lease(100, 0)), "lease"),
         arguments(DEFAULTS.withLease(lease(101, 0)), ""),
         arguments(DEFAULTS.withLease(lease(122, 0.1)), "lease"),
         arguments(DEFAULTS.withLease(lease(123, 0.1)), ""),
-        // A grace that is not cut short: closing has three quarters of its time for the hand-over.
+        // taskGrace must be at most two thirds of closeTimeout, to leave time for the hand-over.
         arguments(DEFAULTS.withHandOver(handOver(2_000, 2_000)), "taskGrace"),
         arguments(DEFAULTS.withHandOver(handOver(2_001, 3_000)), "taskGrace"),
         arguments(DEFAULTS.withHandOver(handOver(2_000, 3_000)), ""),
         arguments(DEFAULTS.withHandOver(handOver(0, 0)), "closeTimeout"),
         arguments(DEFAULTS.withHandOver(handOver(0, 1)), ""),
-        // Positive durations of at most an hour, each of them.
+        // Each duration has a lower and an upper bound.
         arguments(
             DEFAULTS.withTiming(timing(0, 0, -1_000, 0)).withLease(lease(0, 0.1)),
             TIMES + " lease"),
@@ -94,7 +97,7 @@ class SettingsRulesTest {
 
   @ParameterizedTest
   @MethodSource("rules")
-  @DisplayName("keep their rules")
+  @DisplayName("ElectionSettings.faults() reports exactly the settings that break a rule")
   void faults(ElectionSettings settings, String expected) {
     assertEquals(
         expected, settings.faults().stream().map(Fault::setting).collect(Collectors.joining(" ")));
@@ -102,13 +105,13 @@ class SettingsRulesTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {-0.01, 0.5, 1, Double.NaN, Double.POSITIVE_INFINITY})
-  @DisplayName("require a drift of at least 0 and less than a half")
+  @DisplayName("maxClockDrift must be at least 0 and less than 0.5")
   void driftInBounds(double drift) {
     faults(DEFAULTS.withLease(lease(150, drift)), "maxClockDrift");
   }
 
   @Test
-  @DisplayName("name the setting, its value and the rule in each fault")
+  @DisplayName("A configuration error contains the setting, its value and the broken rule")
   void faultsCanBeActedOn() {
     Fault fault = DEFAULTS.withTiming(timing(50, 150, 120, 100)).faults().get(0);
     assertEquals("120ms", fault.value());
@@ -120,7 +123,7 @@ class SettingsRulesTest {
   }
 
   @Test
-  @DisplayName("refuse null at once and name the part")
+  @DisplayName("The settings records reject null immediately, with the name of the component")
   void nullIsRefused() {
     assertNamed("group", () -> DEFAULTS.withGroup(null));
     assertNamed("timing", () -> DEFAULTS.withTiming(null));
@@ -133,7 +136,8 @@ class SettingsRulesTest {
   }
 
   @Test
-  @DisplayName("show durations in the form of the command line")
+  @DisplayName(
+      "Configuration errors print durations in the format of the command line, such as 150ms or 2s")
   void durationsAreReadable() {
     assertEquals("0ms", Faults.show(Duration.ZERO));
     assertEquals("150ms", Faults.show(Duration.ofMillis(150)));

@@ -30,10 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Gives each row of the table a value that is not its default. The spellings are made here, and not
- * by {@code Spellings}, which is under test.
+ * Sets each key in the table of settings to a value other than its default. The test generates the
+ * spellings of the keys itself, because {@code Spellings} is under test.
  */
-@DisplayName("A key of the table of settings")
+@DisplayName("The spellings of the keys of settings")
 class SpelledKeysTest {
 
   private static final int RANDOM_SPELLINGS = 20;
@@ -41,7 +41,10 @@ class SpelledKeysTest {
   private static final Map<String, String> BASE =
       Map.of("id", "a", "member", "a=h:1", "state", "s");
 
-  /** By key, or else by placeholder, so that a new row mostly needs no entry. */
+  /**
+   * The test values, looked up by key and then by placeholder, so that most new settings need no
+   * entry.
+   */
   private static final Map<String, String> VALUES =
       Map.ofEntries(
           Map.entry("", "true"),
@@ -69,7 +72,9 @@ class SpelledKeysTest {
 
   @ParameterizedTest
   @MethodSource("keys")
-  @DisplayName("has an effect, and the same effect when spelled as an environment variable")
+  @DisplayName(
+      "Each key of a setting has an effect, and has the same effect when spelled as an environment"
+          + " variable")
   void hasEffect(String key) {
     assertSameEffect(key, List.of(usual(names(key).getFirst()).getLast()));
   }
@@ -77,7 +82,9 @@ class SpelledKeysTest {
   @ParameterizedTest
   @MethodSource("keys")
   @Tag("thorough")
-  @DisplayName("has the same effect in each usual spelling, from a function and from a map")
+  @DisplayName(
+      "Each key of a setting has the same effect in all usual spellings, whether read from a"
+          + " function or a map")
   void usualSpellings(String key) {
     assertSameEffect(key, names(key).stream().flatMap(words -> usual(words).stream()).toList());
   }
@@ -99,7 +106,8 @@ class SpelledKeysTest {
   @MethodSource("keys")
   @Tag("thorough")
   @DisplayName(
-      "in a map has the same effect in any mix of cases and separators, and a typo is named")
+      "A key in a map has the same effect with any mix of cases and separators, and a misspelt key"
+          + " is reported")
   void anySpelling(String key) {
     SplittableRandom random = new SplittableRandom(key.hashCode());
     String expected = outcome(key, Optional.of(key), SpelledKeysTest::fromMap);
@@ -117,7 +125,7 @@ class SpelledKeysTest {
     }
   }
 
-  /** The words of the key, and of each other name. */
+  /** Splits the key, and each alternative name of its setting, into lower-case words. */
   private static List<List<String>> names(String key) {
     return Stream.concat(Stream.of(key), Settings.named(key).orElseThrow().otherNames().stream())
         .map(name -> Stream.of(name.split("-|(?=[A-Z])")).map(SpelledKeysTest::lower).toList())
@@ -165,7 +173,10 @@ class SpelledKeysTest {
     return Election.builderFrom(properties, "");
   }
 
-  /** All that an engine would get, or the faults, without the spelling that they quote. */
+  /**
+   * Returns a description of everything that the engine receives, or else the configuration errors.
+   * The quoted spelling of the key is removed, so that outcomes can be compared.
+   */
   private static String outcome(
       String key, Optional<String> spelling, Function<Map<String, String>, ElectionBuilder> form) {
     Setting setting = Settings.named(key).orElseThrow();

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("Of the times of a member,")
+@DisplayName("The timing that the builder derives from its settings")
 class TimingChoiceTest {
 
-  /** A builder with these settings, in milliseconds, in this order. */
+  /** Returns a builder with the given settings, applied in order. Times are in milliseconds. */
   private static ElectionBuilder builder(String settings) {
     ElectionBuilder builder = Election.builder("a");
     for (String setting : settings.split(" ")) {
@@ -66,7 +66,8 @@ class TimingChoiceTest {
           preset=SHARED heartbeat=120 election=900-1800   | 120 900 1800 900 900
           election=900-1800 heartbeat=120 preset=SHARED   | 120 900 1800 900 900
           """)
-  @DisplayName("those that are set hold in any order, and the others follow them")
+  @DisplayName(
+      "Explicit timing settings apply in any order, and the other times are derived from them")
   void followed(String set, String expected) {
     ElectionSettings settings = builder(set).settings();
     Timing timing = settings.timing();
@@ -89,7 +90,7 @@ class TimingChoiceTest {
     "close=1000, 666, 1000",
     "grace=500 close=900, 500, 900"
   })
-  @DisplayName("task grace and close timeout adapt to each other")
+  @DisplayName("If only one of taskGrace and closeTimeout is set, the other is derived from it")
   void handOver(String set, long grace, long close) {
     ElectionSettings.HandOver handOver = builder(set).settings().handOver();
     assertEquals(grace, handOver.taskGrace().toMillis());
@@ -98,7 +99,8 @@ class TimingChoiceTest {
 
   @ParameterizedTest
   @CsvSource({"0", "3600001", "9223372036854775807"})
-  @DisplayName("one that is out of bounds is the only fault, and scales no other")
+  @DisplayName(
+      "A heartbeat interval out of bounds is the only error, and no other time is derived from it")
   void absurd(String millis) {
     assertEquals(
         List.of("heartbeatInterval"),
@@ -107,7 +109,9 @@ class TimingChoiceTest {
 
   @ParameterizedTest
   @CsvSource({"0", "-5", "9223372036854775"})
-  @DisplayName("absurd ones in settings are reported as faults and throw nothing")
+  @DisplayName(
+      "A Timing with zero, negative or huge times causes configuration errors instead of an"
+          + " exception")
   void absurdBase(long seconds) {
     Duration time = Duration.ofSeconds(seconds);
     ElectionBuilder builder = Election.builder("a").timing(new Timing(time, time, time, time));
@@ -118,7 +122,8 @@ class TimingChoiceTest {
 
   @Test
   @DisplayName(
-      "one within its bounds, but too long for the others to scale with, is the first fault")
+      "If a heartbeat interval is too long to derive the other times from, the first error is"
+          + " about that interval")
   void tooLongToFollow() {
     assertEquals(
         "heartbeatInterval is 3600s; expected at most half of minElectionTimeout (1800s), so that"
@@ -127,7 +132,9 @@ class TimingChoiceTest {
   }
 
   @Test
-  @DisplayName("raising any single one leaves a valid member")
+  @DisplayName(
+      "Raising only the heartbeat interval, RPC timeout, lease or election timeout gives valid"
+          + " settings")
   void noFault() {
     for (long millis = 50; millis <= 20_000; millis = millis * 3 / 2) {
       for (String set : List.of("heartbeat=%d", "rpc=%d", "lease=%d", "election=%d-20001")) {
@@ -153,14 +160,16 @@ class TimingChoiceTest {
           preset=SHARED ceiling=9000 | 9000
           ceiling=9000 lease=600     | 9000
           """)
-  @DisplayName("any given one fixes all, unless a ceiling is given too")
+  @DisplayName(
+      "Setting any time explicitly turns off the stretching of timeouts, unless stretchUpTo is"
+          + " also set")
   void ceiling(String settings, long millis) {
     assertEquals(Duration.ofMillis(millis), builder(settings).stretchUpTo());
   }
 
   @ParameterizedTest
   @CsvSource({"grace=500, 300, false", "grace=500, 299, true", "preset=SHARED, 999, true"})
-  @DisplayName("the default ones allow any yieldAfter that the preset LOCAL allows")
+  @DisplayName("The default timing allows any yieldAfter that the preset LOCAL allows")
   void yieldAfter(String set, long millis, boolean refused) {
     Faults faults = new Faults();
     builder(set).yieldAfter(Duration.ofMillis(millis)).plan(new Providers(), faults);
@@ -168,7 +177,8 @@ class TimingChoiceTest {
   }
 
   @Test
-  @DisplayName("the default ones stretch, and those of given settings do not")
+  @DisplayName(
+      "The default timeouts can stretch, but timeouts given by timing() or settings() are fixed")
   void settingsFixTheTimes() {
     Duration wide = Timing.WIDE.minElectionTimeout();
     Duration local = Timing.LOCAL.minElectionTimeout();

@@ -18,13 +18,14 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The table by which people choose the timing")
+@DisplayName("The table of timing presets in settings.md")
 class TimingPageTest {
 
   private static final Path PAGES = Path.of("..", "module-info-docs");
 
   @Test
-  @DisplayName("says of each preset what it sets, and how late a heartbeat may be")
+  @DisplayName(
+      "settings.md gives the correct times of each preset, and how late a heartbeat may be")
   void presets() throws Exception {
     String time = "([\\d.]+ m?s) \\|";
     List<MatchResult> rows =
@@ -67,7 +68,7 @@ class TimingPageTest {
     return builder.settings();
   }
 
-  /** How late a heartbeat may be without the loss of the lease. */
+  /** Returns how late a heartbeat may be before the lease expires. */
   private static Duration bearable(ElectionSettings settings) {
     return settings.lease().length().minus(settings.timing().heartbeatInterval());
   }

@@ -36,11 +36,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-@DisplayName("Values of the api")
+@DisplayName("The value classes of the API")
 class ValuesTest {
 
   @Test
-  @DisplayName("refuse null and name the part")
+  @DisplayName("The value classes of the API reject null, with the name of the component")
   void nullIsRefused() {
     assertNamed("id", () -> Member.of(null, "place-1"));
     assertNamed("address", () -> Member.of("a", null));
@@ -57,7 +57,7 @@ class ValuesTest {
   }
 
   @Test
-  @DisplayName("do not change with the list that they were created from")
+  @DisplayName("ElectionStatus and MembersChanged copy the list of members that they are given")
   void listsAreCopied() {
     List<Member> members = new ArrayList<>(List.of(Member.of("a", "place-1")));
     ElectionStatus status = status("default", Duration.ZERO, members);
@@ -68,7 +68,7 @@ class ValuesTest {
   }
 
   @Test
-  @DisplayName("of counters keep the order of the kinds, and do not change with their maps")
+  @DisplayName("The records of counters copy their maps, and order the entries by enum constant")
   void counters() {
     Map<Refusal, Long> refused = new HashMap<>(Map.of(Refusal.IMPLAUSIBLE, 1L));
     refused.put(Refusal.NO_MEMBER, 2L);
@@ -116,7 +116,9 @@ class ValuesTest {
   }
 
   @Test
-  @DisplayName("of a deserialized exception keep the message, and are never null")
+  @DisplayName(
+      "A deserialized exception keeps its message, and its accessors return empty values instead"
+          + " of null")
   void exceptionsSurviveSerialization() throws Exception {
     NotLeaderException refusal =
         new NotLeaderException("ask 'b'", Optional.of(new Leader("b", "place-2", 4)));
@@ -139,7 +141,7 @@ class ValuesTest {
     }
     try (ObjectInputStream in =
         new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
-      @SuppressWarnings("unchecked") // what was written is a T
+      @SuppressWarnings("unchecked") // The copy has the type of the original.
       T copy = (T) in.readObject();
       return copy;
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A list of replicas")
+@DisplayName("ReplicaList")
 class ReplicaListTest {
 
   private static List<String> addresses(ReplicaList list) {
@@ -29,7 +29,7 @@ class ReplicaListTest {
   }
 
   @Test
-  @DisplayName("is fixed, and never stale, if it has several entries or a literal address")
+  @DisplayName("A replica list with several entries or a literal address is fixed, and never stale")
   void fixed() {
     ReplicaList list = ReplicaList.parse("b:1, a:1");
 
@@ -43,7 +43,9 @@ class ReplicaListTest {
   }
 
   @Test
-  @DisplayName("stands for all addresses of one name, and allows for its caches")
+  @DisplayName(
+      "A replica list of one DNS name contains all addresses of the name, and its staleness allows"
+          + " for DNS caches")
   void name() {
     ReplicaList list = ReplicaList.parse("localhost:7400");
 
@@ -53,7 +55,7 @@ class ReplicaListTest {
   }
 
   @Test
-  @DisplayName("has each address of a supplier once")
+  @DisplayName("A replica list from a supplier contains each address once")
   void supplier() {
     assertEquals(
         List.of("a:1", "b:1"), addresses(ReplicaList.of(() -> List.of("b:1", "a:1", "b:1"))));
@@ -61,7 +63,7 @@ class ReplicaListTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a:1,,b:1", "a:1,", "a:1 # b:1", "a=host:1", "a:1,A:1"})
-  @DisplayName("refuses empty and repeated entries, and ids")
+  @DisplayName("ReplicaList.parse refuses empty entries, repeated entries and entries with an id")
   void refuses(String text) {
     assertThrows(IllegalArgumentException.class, () -> ReplicaList.parse(text));
   }
@@ -72,7 +74,8 @@ class ReplicaListTest {
         "[2001:db8:0:0:0:0:0:1]:7400",
         "a-very-long-host-name.in-a-very-long-namespace.svc.cluster.example:7400"
       })
-  @DisplayName("gives any address a valid id of its own")
+  @DisplayName(
+      "ReplicaList.memberAt gives an IPv6 address or a long host name a valid and distinct id")
   void ids(String address) {
     String id = ReplicaList.memberAt(address).id();
 
@@ -82,7 +85,8 @@ class ReplicaListTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"localhost", "LocalHost", "localhost.", "localhost.localdomain"})
-  @DisplayName("is never stale for localhost, unlike for a name that only contains it")
+  @DisplayName(
+      "A replica list of localhost is never stale, unlike a list of a subdomain of localhost")
   void localhost(String name) {
     ReplicaList list = ReplicaList.parse(name + ":1");
 
@@ -93,7 +97,9 @@ class ReplicaListTest {
   }
 
   @Test
-  @DisplayName("keeps names below localhost apart, because they may be different containers")
+  @DisplayName(
+      "A replica list distinguishes subdomains of localhost, because they may be different"
+          + " containers")
   void belowLocalhost() {
     ReplicaList list = ReplicaList.parse("a.localhost:1,b.localhost:2");
 
@@ -102,7 +108,9 @@ class ReplicaListTest {
   }
 
   @Test
-  @DisplayName("keeps the spelling of a fixed list in its ids, which previews 4 to 6 expect")
+  @DisplayName(
+      "The ids of a fixed replica list keep the spelling of its addresses, as previews 4 to 6"
+          + " expect")
   void releasedIds() {
     assertEquals(
         List.of("1-:17501-5cf2d03d", "app3.:1"),
@@ -126,7 +134,9 @@ class ReplicaListTest {
     "app3:4, app3:4",
     "app3.example, app3.example"
   })
-  @DisplayName("finds the one entry of a fixed list that another spelling or a bare host means")
+  @DisplayName(
+      "ReplicaList.spell finds the only entry of a fixed list that matches another spelling or a"
+          + " host without a port")
   void spellings(String given, String listed) {
     assertEquals(
         listed,

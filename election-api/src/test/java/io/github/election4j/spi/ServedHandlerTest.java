@@ -29,7 +29,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The handler that a transport keeps")
+@DisplayName("ServedHandler")
 class ServedHandlerTest {
 
   private static final Origin ORIGIN = new Origin("here", true, new Speaker.Anonymous());
@@ -38,7 +38,9 @@ class ServedHandlerTest {
   private final ServedHandler served = new ServedHandler();
 
   @Test
-  @DisplayName("is called between serve and close, and refuses before and after")
+  @DisplayName(
+      "ServedHandler passes requests to the handler between serve and close, and refuses them"
+          + " before and after")
   void fromServeToClose() throws Exception {
     assertRefused("this member is still starting");
     served.serve((request, origin) -> REPLY);
@@ -48,7 +50,7 @@ class ServedHandlerTest {
   }
 
   @Test
-  @DisplayName("refuses if it throws anything or gives no reply")
+  @DisplayName("ServedHandler refuses a request if the handler throws or returns null")
   void failures() {
     served.serve(
         (request, origin) -> {
@@ -65,7 +67,7 @@ class ServedHandlerTest {
   }
 
   @Test
-  @DisplayName("answers a thousand requests at a time, and refuses more")
+  @DisplayName("ServedHandler handles 1,000 requests at a time, and refuses further requests")
   void bounded() throws Exception {
     CountDownLatch begun = new CountDownLatch(1_000);
     CountDownLatch gate = new CountDownLatch(1);
@@ -88,7 +90,7 @@ class ServedHandlerTest {
   }
 
   @Test
-  @DisplayName("has ended when close returns, unless it is the handler that closes")
+  @DisplayName("ServedHandler.close waits for a running handler, unless that handler is the caller")
   void closeWaits() throws Exception {
     CountDownLatch closed = new CountDownLatch(1);
     AtomicBoolean ended = new AtomicBoolean();
@@ -108,7 +110,8 @@ class ServedHandlerTest {
   }
 
   @Test
-  @DisplayName("receives a failure of the transport, if it is set")
+  @DisplayName(
+      "ServedHandler passes a failure of the transport to the handler, if a handler is set")
   void failed() {
     assertDoesNotThrow(() -> served.failed("nobody is told"));
     List<String> reasons = new ArrayList<>();

@@ -13,19 +13,19 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A turn")
+@DisplayName("Turn")
 class TurnTest {
 
   private static final int TURNS = 1_000;
 
   private final List<String> done = new ArrayList<>();
 
-  // One object, because equal actions run once.
+  // The tests reuse one object, because a turn runs equal actions only once.
   @SuppressWarnings("UnnecessaryLambda")
   private final Runnable last = () -> done.add("last");
 
   @Test
-  @DisplayName("runs an action once at its end, also one that a nested turn has added")
+  @DisplayName("A turn runs an action once at its end, even if a nested turn adds the action again")
   void atEnd() {
     int single = 0;
     long begun = System.nanoTime();
@@ -39,14 +39,16 @@ class TurnTest {
           });
       single += done.equals(List.of("work", "last")) ? 1 : 0;
     }
-    // A turn that lasts for MAX_NANOS has an end in between, as on a cold or busy machine.
+    // A turn that exceeds MAX_NANOS, as on a cold or busy machine, also runs the action early.
     long longTurns = (System.nanoTime() - begun) / Turn.MAX_NANOS;
     assertTrue(
         single >= TURNS - longTurns, "%d single ends, %d long turns".formatted(single, longTurns));
   }
 
   @Test
-  @DisplayName("runs the action even if the work fails; without a turn the action runs at once")
+  @DisplayName(
+      "Turn.atEnd runs its action even if the turn's work throws, and runs it immediately outside"
+          + " a turn")
   void failed() {
     assertThrows(
         IllegalStateException.class,
@@ -61,7 +63,7 @@ class TurnTest {
   }
 
   @Test
-  @DisplayName("that lasts long runs the action in between, too")
+  @DisplayName("A turn that lasts over 5 ms also runs its pending actions before its end")
   void longTurn() {
     Turn.take(
         () -> {

@@ -9,8 +9,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
 /**
- * Measures the allocation of a thread, in a class of its own because the module under test does not
- * read the management API.
+ * Measures how many bytes a thread allocates. Uses reflection, because the module under test does
+ * not read the management modules.
  */
 public final class Allocation {
 
@@ -51,7 +51,8 @@ public final class Allocation {
   }
 
   /**
-   * The smallest number of bytes that one of several runs allocated; the first runs are warm-up.
+   * Runs the action several times, and returns the fewest bytes that a run allocated. The first
+   * runs serve as a warm-up.
    */
   public static long of(Runnable action) {
     long least = Long.MAX_VALUE;

@@ -11,15 +11,15 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Polls for a condition that other threads or processes bring about and nobody signals. */
+/** Polls for a condition that other threads or processes make true without sending a signal. */
 public final class Await {
 
-  /** Only a broken program reaches this timeout, also on a busy machine. */
+  /** Long enough that only a broken program reaches it, even on a busy machine. */
   public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final long POLL_NANOS = 1_000_000;
 
-  /** A long wait polls less often, and leaves the processors to what it waits for. */
+  /** A long wait polls less often, to leave the processors to the code under test. */
   private static final long MAX_POLL_NANOS = 5_000_000;
 
   private Await() {}
@@ -27,7 +27,7 @@ public final class Await {
   /**
    * Returns when a condition holds, and fails the test after {@link #TIMEOUT}.
    *
-   * @param what the condition in words, for the failure
+   * @param what describes the condition in the failure message
    * @param condition is evaluated every few milliseconds
    */
   public static void until(String what, BooleanSupplier condition) {
@@ -37,9 +37,9 @@ public final class Await {
   /**
    * Returns when a condition holds, and fails the test after {@link #TIMEOUT}.
    *
-   * @param what the condition in words, for the failure
+   * @param what describes the condition in the failure message
    * @param condition is evaluated every few milliseconds
-   * @param seen describes the state at the timeout, for the failure
+   * @param seen describes the state at the timeout in the failure message
    */
   public static void until(String what, BooleanSupplier condition, Supplier<?> seen) {
     long start = System.nanoTime();
@@ -56,12 +56,12 @@ public final class Await {
   }
 
   /**
-   * Fails the test as soon as a condition does not hold during a time.
+   * Checks that a condition holds for the given time, and fails the test as soon as it does not.
    *
    * @param time how long to check
-   * @param what the condition in words, for the failure
+   * @param what describes the condition in the failure message
    * @param condition is evaluated every few milliseconds
-   * @param seen describes the state at a failure
+   * @param seen describes the current state in the failure message
    */
   public static void holdsFor(
       Duration time, String what, BooleanSupplier condition, Supplier<?> seen) {

@@ -76,9 +76,9 @@ public abstract class ByteTransportContract {
   protected abstract String freshAddress();
 
   /**
-   * Whether the medium lets only one process serve an address, as a port does. Return false if it
-   * cannot, as with the subjects of many brokers. The deployment must then ensure that no two
-   * processes have the same address.
+   * Returns whether the medium lets only one process serve an address, as with a TCP port. Return
+   * false if the medium cannot enforce this, as with the subjects of many message brokers. The
+   * deployment must then ensure that no two processes have the same address.
    *
    * @return true by default
    */
@@ -114,7 +114,10 @@ public abstract class ByteTransportContract {
     return result;
   }
 
-  /** Calls on a virtual thread, as the library does. The result is null if no reply came. */
+  /**
+   * Calls the transport on a virtual thread, as the library does. The result is null if no reply
+   * arrived.
+   */
   private static Future<byte[]> call(
       ByteTransport caller, String address, byte[] request, Duration timeout) {
     FutureTask<byte[]> reply = new FutureTask<>(() -> caller.call(address, request, timeout));
@@ -140,7 +143,9 @@ public abstract class ByteTransportContract {
   }
 
   @Test
-  @DisplayName("The name is in lower case, and the name and the limit are always the same")
+  @DisplayName(
+      "A ByteTransport has a lower-case name, and all its instances have the same name and message"
+          + " limit")
   void declarations() throws Exception {
     ByteTransport transport = newTransport();
 
@@ -153,8 +158,8 @@ public abstract class ByteTransportContract {
 
   @Test
   @DisplayName(
-      "Requests and replies up to the declared limit arrive unchanged, from a caller that serves"
-          + " nothing")
+      "Requests and replies up to the declared limit arrive unchanged, even if the caller serves"
+          + " no address")
   void bytesArriveUnchanged() throws Exception {
     String address = serve(REVERSE);
     ByteTransport caller = newTransport();
@@ -200,7 +205,9 @@ public abstract class ByteTransportContract {
   }
 
   @Test
-  @DisplayName("A call to a silent or absent receiver ends by itself, without a reply")
+  @DisplayName(
+      "A call to a receiver that is absent or does not answer ends without a reply, instead of"
+          + " hanging")
   void callEndsAtItsTimeout() throws Exception {
     ByteTransport caller = newTransport();
 
@@ -229,7 +236,9 @@ public abstract class ByteTransportContract {
   }
 
   @Test
-  @DisplayName("After close the handler gets no request, and a new process can serve the address")
+  @DisplayName(
+      "After a served address is closed, its handler gets no requests, and a new process can serve"
+          + " the address")
   void closeFreesTheAddress() throws Exception {
     String address = freshAddress();
     ByteTransport caller = newTransport();
@@ -246,7 +255,7 @@ public abstract class ByteTransportContract {
   }
 
   @Test
-  @DisplayName("A second process cannot serve the same address")
+  @DisplayName("A second process cannot serve an address that is already being served")
   void addressIsExclusive() throws Exception {
     assumeTrue(
         hasExclusiveAddresses(),

@@ -21,22 +21,23 @@ import org.junit.jupiter.api.Test;
  * The whole contract of {@link VoteStore} and {@link VoteStoreProvider}, for durable stores. Extend
  * this class and implement {@link #provider} and {@link #damage}.
  *
- * <p>No such test can show that a record survives a crash of the machine. Make sure that your
- * medium confirms a write only when it is durable.
+ * <p>These tests cannot prove that a record survives a crash of the machine. Make sure that your
+ * medium confirms a write only when the write is durable.
  */
 public abstract class DurableVoteStoreContract extends VoteStoreContract {
 
   /**
-   * The provider of the store under test. Within one test it always opens the same store.
+   * Returns the provider of the store under test. Within one test, the provider must always open
+   * the same store.
    *
    * @return a provider
    */
   protected abstract VoteStoreProvider provider();
 
   /**
-   * Makes the saved record unreadable, like a broken medium. Called while no store is open.
+   * Makes the saved record unreadable, as a broken medium would. Called while no store is open.
    *
-   * @throws IOException if that fails
+   * @throws IOException if the record cannot be damaged
    */
   protected abstract void damage() throws IOException;
 
@@ -46,7 +47,7 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
   }
 
   @Test
-  @DisplayName("a saved record is there when the store is opened again")
+  @DisplayName("A durable vote store returns the saved record after it is reopened")
   void savedRecordsLast() throws Exception {
     for (VoteRecord record : shapes()) {
       try (VoteStore store = open()) {
@@ -59,7 +60,7 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
   }
 
   @Test
-  @DisplayName("an empty store is still empty when it is opened again")
+  @DisplayName("An empty vote store is still empty after it is reopened")
   void emptinessLasts() throws Exception {
     open().close();
     try (VoteStore store = open()) {
@@ -68,7 +69,8 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
   }
 
   @Test
-  @DisplayName("a failed save, after close, changes nothing: load finds the record before it")
+  @DisplayName(
+      "A save that fails because the vote store is closed leaves the previous record unchanged")
   void failedSaveChangesNothing() throws Exception {
     VoteStore closed = open();
     closed.save(record(1, "b"));
@@ -80,7 +82,9 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
   }
 
   @Test
-  @DisplayName("a record that cannot be read is an error that says so, never an empty result")
+  @DisplayName(
+      "A vote store with an unreadable record throws an IOException, and never returns an empty"
+          + " result")
   void damageIsAnError() throws Exception {
     try (VoteStore store = open()) {
       store.save(record(1, "b"));
@@ -98,7 +102,8 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
   }
 
   @Test
-  @DisplayName("an open store cannot be opened a second time, and its record is unchanged")
+  @DisplayName(
+      "An open vote store cannot be opened a second time, and the attempt does not affect it")
   void openStoreIsExclusive() throws Exception {
     try (VoteStore store = open()) {
       store.save(record(1, "b"));
@@ -111,7 +116,7 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
   }
 
   @Test
-  @DisplayName("close releases the store, and deletes nothing")
+  @DisplayName("Closing a vote store allows it to be opened again, and keeps its record")
   void closeReleases() throws Exception {
     for (int term = 1; term <= 5; term++) {
       VoteStore store = open();
@@ -120,7 +125,7 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
       store.close();
       try (VoteStore next = open()) {
         assertEquals(Optional.of(record(term, "b")), next.load());
-        // The first store is closed already, and must not release the second one.
+        // Closing the first store again must not release the second store.
         store.close();
         assertThrows(IOException.class, this::open);
       }
@@ -128,7 +133,9 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
   }
 
   @Test
-  @DisplayName("a store of another member is refused with both names, and stays unchanged")
+  @DisplayName(
+      "Opening another member's vote store fails with both member ids, and leaves the store"
+          + " unchanged")
   void foreignStoreIsRefused() throws Exception {
     try (VoteStore store = open()) {
       store.save(record(1, "b"));
@@ -142,7 +149,9 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
   }
 
   @Test
-  @DisplayName("another group is refused with both names, or has a record of its own")
+  @DisplayName(
+      "Opening a vote store for another group either fails with both group names or gives a"
+          + " separate record")
   void groupsAreSeparate() throws Exception {
     try (VoteStore store = open()) {
       store.save(record(1, "b"));

@@ -14,11 +14,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * Loopback ports that a test can bind later, and again after a restart of its member.
+ * Provides loopback ports that a test can bind later, and bind again after it restarts a member.
  *
- * <p>Until it is bound, such a port looks free to everyone. So the ports lie below those that the
- * system gives to outgoing connections and for port 0, and each JVM has a block of its own, whose
- * ports it hands out in turn.
+ * <p>Until a port is bound, any process could take it. The ports therefore lie below the range that
+ * the operating system uses for outgoing connections and for port 0. Each JVM also reserves its own
+ * block of ports, and returns them in turn.
  */
 public final class FreePorts {
 
@@ -35,7 +35,9 @@ public final class FreePorts {
 
   private FreePorts() {}
 
-  /** Returns a port on which nothing listens. It repeats only after about 1,000 others. */
+  /**
+   * Returns a port on which nothing listens. A port is reused only after about 1,000 other ports.
+   */
   public static int next() {
     for (int attempt = 1; attempt < BLOCK_SIZE; attempt++) {
       int port = RESERVATION.getLocalPort() + 1 + TAKEN.getAndIncrement() % (BLOCK_SIZE - 1);
@@ -74,8 +76,9 @@ public final class FreePorts {
   }
 
   /**
-   * The probe does not listen. A process that another test starts at this moment holds a copy of
-   * the probe for a short time, and a listening copy would keep the port from being bound.
+   * Binds a probe socket, but does not listen on it. A process that another test starts at this
+   * moment briefly inherits the socket, and an inherited listening socket would prevent the test
+   * from binding the port.
    */
   private static boolean isFree(int port) {
     try (Socket probe = new Socket()) {

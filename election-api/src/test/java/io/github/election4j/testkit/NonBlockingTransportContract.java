@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class NonBlockingTransportContract extends TransportContract {
 
-  /** Records the results in order. */
+  /** Records replies and failures in the order of their arrival. */
   private static final class Told implements ReplyReceiver {
     private final LinkedBlockingQueue<Object> outcomes = new LinkedBlockingQueue<>();
 
@@ -106,7 +106,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   // Sending.
 
   @Test
-  @DisplayName("A request arrives unchanged, and its reply is delivered once")
+  @DisplayName("A request passed to send arrives unchanged, and its reply is delivered once")
   void replyIsToldOnce() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -118,7 +118,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   @Test
-  @DisplayName("send works before serve")
+  @DisplayName("A transport can send a request before serve is called")
   void sendBeforeServe() throws Exception {
     Peer answerer = serve("a");
     Transport notServing = open(new TransportContext(GROUP, Member.of("b", freshAddress()), 1));
@@ -140,7 +140,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
       unanswered.add(send(caller, silent.member(), heartbeat(round), LONG));
       failed.add(send(caller, nobody, heartbeat(round), SHORT));
     }
-    // One thread sends all hundred at the same time.
+    // A single thread has sent all 100 requests while the peer is still blocked.
     assertEquals(1, gate.getCount());
     gate.countDown();
     for (int round = 0; round < 100; round++) {
@@ -164,7 +164,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   @Test
-  @DisplayName("A timeout that is not positive is refused")
+  @DisplayName("A transport's send method refuses a timeout that is not positive")
   void timeoutMustBePositive() throws Exception {
     Peer caller = serve("a");
     NonBlockingTransport transport = nonBlocking(caller.transport());
@@ -177,7 +177,8 @@ public abstract class NonBlockingTransportContract extends TransportContract {
 
   @Test
   @DisplayName(
-      "send by an interrupted thread works, keeps the interrupt, and affects no other request")
+      "An interrupted thread can send a request, keeps its interrupt status, and affects no other"
+          + " request")
   void sendWhileInterrupted() throws Exception {
     CountDownLatch gate = gate(1);
     Peer answerer =
@@ -205,7 +206,9 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   @Test
-  @DisplayName("A receiver may send, and may close the transport, because no lock is held")
+  @DisplayName(
+      "A ReplyReceiver may send a request and close the transport, because the transport holds no"
+          + " lock")
   void receiverMaySendAndClose() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -246,7 +249,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   @Test
-  @DisplayName("A receiver that throws affects no other request")
+  @DisplayName("A ReplyReceiver that throws affects no other request")
   void brokenReceiver() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -270,7 +273,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   @Test
-  @DisplayName("close fails every pending request, and every later one")
+  @DisplayName("Closing a transport fails every pending request and every later request")
   void closeFailsWhatWasSent() throws Exception {
     CountDownLatch gate = gate(1);
     Peer silent = serve("a", request -> grantedAfter(gate, request));
@@ -291,7 +294,8 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   // Receiving.
 
   @Test
-  @DisplayName("An answer may be given later, by any thread, and only the first one counts")
+  @DisplayName(
+      "A handler may answer a request later and from any thread, and only its first answer is sent")
   void answerIsGivenOnce() throws Exception {
     Peer caller = serve("a");
     nonBlocking(caller.transport());
@@ -314,7 +318,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   @Test
-  @DisplayName("A refused request, or one at which receive throws, fails alone")
+  @DisplayName("If a handler's receive method refuses a request or throws, only that request fails")
   void refusedByReceive() throws Exception {
     Peer caller = serve("a");
     nonBlocking(caller.transport());
@@ -347,7 +351,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   @Test
-  @DisplayName("An answer after close has no effect and throws nothing")
+  @DisplayName("Answering a request after the transport is closed has no effect and does not throw")
   void answerAfterClose() throws Exception {
     Peer caller = serve("a");
     nonBlocking(caller.transport());

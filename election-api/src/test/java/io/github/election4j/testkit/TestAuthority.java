@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A certificate authority for tests of TLS. Each certificate takes a millisecond and is valid for
- * an hour. All methods are thread-safe.
+ * A certificate authority for tests of TLS. Issuing a certificate takes about a millisecond, and by
+ * default the certificate is valid for an hour. All methods are thread-safe.
  *
  * @since 0.1
  */
@@ -39,15 +39,15 @@ public final class TestAuthority {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
 
-  /** ecdsa-with-SHA256. */
+  /** The DER encoding of the signature algorithm ecdsa-with-SHA256. */
   private static final byte[] ALGORITHM =
       der(0x30, new byte[] {6, 8, 42, -122, 72, -50, 61, 4, 3, 2});
 
   /**
-   * The validity of a certificate, in seconds from now.
+   * The validity period of a certificate, in seconds from now.
    *
-   * @param from may be negative
-   * @param to may be negative
+   * @param from the start of the period; may be negative
+   * @param to the end of the period; may be negative
    * @since 0.1
    */
   public record Validity(long from, long to) {
@@ -66,9 +66,9 @@ public final class TestAuthority {
   public record Issued(X509Certificate certificate, PrivateKey key) {
 
     /**
-     * The certificate as text.
+     * Returns the certificate as text.
      *
-     * @return PEM
+     * @return the certificate in PEM format
      * @throws GeneralSecurityException never for certificates of this class
      */
     public String certificatePem() throws GeneralSecurityException {
@@ -76,20 +76,20 @@ public final class TestAuthority {
     }
 
     /**
-     * The key as text.
+     * Returns the private key as text.
      *
-     * @return PEM, of PKCS#8
+     * @return the PKCS#8 key in PEM format
      */
     public String keyPem() {
       return pem("PRIVATE KEY", key.getEncoded());
     }
 
     /**
-     * Writes both into one file.
+     * Writes the certificate and its key into one file.
      *
      * @param file the file to write or replace
      * @return the file
-     * @throws IOException if it cannot be written
+     * @throws IOException if the file cannot be written
      * @throws GeneralSecurityException never for certificates of this class
      */
     public Path write(Path file) throws IOException, GeneralSecurityException {
@@ -151,9 +151,9 @@ public final class TestAuthority {
   }
 
   /**
-   * Issues a valid certificate for servers only.
+   * Issues a valid certificate that only a server can use.
    *
-   * @param names as above
+   * @param names the subject's alternative names: URIs if they have a colon, else DNS names
    * @return the certificate and a new key
    * @throws GeneralSecurityException if this Java runtime has no elliptic curves
    */
@@ -173,7 +173,7 @@ public final class TestAuthority {
   /**
    * Issues a valid certificate.
    *
-   * @param names as above
+   * @param names the subject's alternative names: URIs if they have a colon, else DNS names
    * @return the certificate and a new key
    * @throws GeneralSecurityException if this Java runtime has no elliptic curves
    */
@@ -198,7 +198,7 @@ public final class TestAuthority {
     return "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, lines, label);
   }
 
-  /** The contents of a certificate; one without names belongs to an authority. */
+  /** The contents of a certificate. A certificate without {@code names} belongs to an authority. */
   private record Certificate(
       String issuer,
       String subject,

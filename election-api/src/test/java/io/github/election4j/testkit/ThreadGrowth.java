@@ -23,14 +23,17 @@ public final class ThreadGrowth {
 
   private static final int MAX_AT_REST = 10;
 
-  /** Far above the usual peak, because threads that wait for a processor let others start. */
+  /**
+   * Far above the usual peak, because more threads are started while others wait for a processor.
+   */
   private static final int MAX_AT_PEAK = ELECTIONS / 4;
 
   private ThreadGrowth() {}
 
   /**
-   * Starts {@link #ELECTIONS} elections of one member, waits until they lead and {@code served}
-   * holds, and closes them. Fails if the threads grow with the elections.
+   * Starts {@link #ELECTIONS} single-member elections, waits until all members lead and {@code
+   * served} is true, and closes the elections. Fails if the number of threads grows with the number
+   * of elections.
    */
   public static void assertBounded(
       UnaryOperator<ElectionBuilder> describe, BooleanSupplier served) {
@@ -69,7 +72,10 @@ public final class ThreadGrowth {
         .rehearse(false);
   }
 
-  /** Only the library's, because the carriers of virtual threads grow with the processors. */
+  /**
+   * Counts only the library's threads, because the number of carrier threads depends on the number
+   * of processors.
+   */
   private static int threads() {
     ThreadGroup root = Thread.currentThread().getThreadGroup();
     while (root.getParent() != null) {

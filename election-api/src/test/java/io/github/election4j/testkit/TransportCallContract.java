@@ -33,15 +33,14 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The part of {@link TransportContract} about {@link Transport#call} and the handler of requests: a
- * test for each sentence of their documentation. Extend {@link TransportContract}, which includes
- * it.
+ * test for each sentence of their documentation. Extend {@link TransportContract}, which includes these tests.
  */
 public abstract class TransportCallContract extends TransportCloseContract {
 
   // Calls.
 
   @Test
-  @DisplayName("A request arrives unchanged, and so does its reply")
+  @DisplayName("A request and its reply arrive unchanged")
   void requestAndReplyArriveUnchanged() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -52,7 +51,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("A handler learns the origin and the sender of a request")
+  @DisplayName("A handler receives the origin and the sender of each request")
   void originIsGiven() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -64,7 +63,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("call works before serve")
+  @DisplayName("A transport can call a peer before serve is called")
   void callBeforeServe() throws Exception {
     Peer answerer = serve("a");
     Transport notServing = open(new TransportContext(GROUP, Member.of("b", freshAddress()), 1));
@@ -73,7 +72,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("call works from a platform thread too")
+  @DisplayName("A transport can also be called from a platform thread")
   void callFromAPlatformThread() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -93,7 +92,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("A late reply to a timed-out call is not taken for the reply to another")
+  @DisplayName("A late reply to a timed-out call is not mistaken for the reply to another call")
   void lateReplyIsDropped() throws Exception {
     CountDownLatch gate = gate(1);
     Peer slow =
@@ -125,7 +124,8 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("A call goes to the given address of a member, not to its earlier one")
+  @DisplayName(
+      "A call goes to the member's address as given in the call, not to its previous address")
   void addressIsTakenFromTheCall() throws Exception {
     Peer caller = serve("a");
     Peer before = serve("b");
@@ -178,7 +178,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("Replies may arrive in another order, and each call gets its own")
+  @DisplayName("Replies may arrive out of order, and each call still gets its own reply")
   void repliesOutOfOrder() throws Exception {
     CountDownLatch second = gate(1);
     Peer answerer =
@@ -194,7 +194,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("Two members call each other at the same time, many times")
+  @DisplayName("Two members can make many calls to each other at the same time")
   void bothDirectionsAtOnce() throws Exception {
     Peer a = serve("a");
     Peer b = serve("b");
@@ -210,7 +210,8 @@ public abstract class TransportCallContract extends TransportCloseContract {
 
   @Test
   @DisplayName(
-      "A handler may call a peer, even the one that sent the request, because no lock is held")
+      "A handler may call a peer, even the sender of the request, because the transport holds no"
+          + " lock")
   void handlerMayCall() throws Exception {
     AtomicReference<Peer> first = new AtomicReference<>();
     AtomicReference<Peer> second = new AtomicReference<>();
@@ -267,8 +268,8 @@ public abstract class TransportCallContract extends TransportCloseContract {
 
   @Test
   @DisplayName(
-      "A request that the handler refuses ends with an IOException at the caller, and the next one"
-          + " is answered")
+      "If the handler refuses a request, the caller gets an IOException, and the next request is"
+          + " answered")
   void refusedRequest() throws Exception {
     Peer answerer =
         serve(
@@ -285,7 +286,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("A handler that throws anything or returns null fails only that call")
+  @DisplayName("If a handler throws or returns null, only the current call fails")
   void brokenHandler() throws Exception {
     Peer answerer =
         serve(

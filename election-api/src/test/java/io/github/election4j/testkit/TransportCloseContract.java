@@ -27,12 +27,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The part of {@link TransportContract} about {@link Transport#close()}: a test for each sentence
- * of its documentation. Extend {@link TransportContract}, which includes it.
+ * of its documentation. Extend {@link TransportContract}, which includes these tests.
  */
 public abstract class TransportCloseContract extends TransportHarness {
 
   @Test
-  @DisplayName("close ends every pending call with an IOException, long before the timeout")
+  @DisplayName(
+      "Closing a transport ends every pending call with an IOException, long before the timeout")
   void closeEndsPendingCalls() throws Exception {
     CountDownLatch gate = gate(1);
     Peer silent = serve("a", request -> grantedAfter(gate, request));
@@ -47,7 +48,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("A call after close throws IOException")
+  @DisplayName("A call on a closed transport throws IOException")
   void callAfterClose() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -57,7 +58,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("A call that races with close ends")
+  @DisplayName("A call that races with the closing of its transport does not hang")
   void callsRaceWithClose() throws Exception {
     Peer answerer = serve("a");
     for (int attempt = 0; attempt < 20; attempt++) {
@@ -76,7 +77,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("The address is free again when close returns")
+  @DisplayName("A transport's address is free again when close returns")
   void addressIsFreeAfterClose() throws Exception {
     Peer caller = serve("a");
     Peer first = serve("b");
@@ -116,7 +117,8 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("A peer that closes does not leave its callers waiting beyond their timeout")
+  @DisplayName(
+      "A peer that closes its transport does not leave its callers waiting beyond their timeout")
   void closeOfThePeer() throws Exception {
     CountDownLatch gate = gate(1);
     Peer closing = serve("a", request -> grantedAfter(gate, request));
@@ -128,7 +130,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("close returns in time even if a handler does not return")
+  @DisplayName("Closing a transport returns in time even if a handler never returns")
   void closeIsBounded() throws Exception {
     CountDownLatch gate = gate(1);
     Peer stuck = serve("a", request -> grantedAfter(gate, request));
@@ -140,7 +142,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("close is idempotent and may be called by several threads at once")
+  @DisplayName("Closing a transport is idempotent, and several threads may close it at once")
   void closeIsIdempotent() throws Exception {
     Peer peer = serve("a");
     List<Future<Boolean>> closes = new ArrayList<>();
@@ -154,7 +156,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("close of a transport that never served works, and frees its address")
+  @DisplayName("A transport that has never served can be closed, which frees its address")
   void closeWithoutServe() throws Exception {
     TransportContext context = new TransportContext(GROUP, Member.of("a", freshAddress()), 1);
     open(context).close();
@@ -162,7 +164,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("close may be called from within a handler, and does not wait for that handler")
+  @DisplayName("A handler may close its own transport, and close does not wait for that handler")
   void closeFromAHandler() throws Exception {
     AtomicReference<Transport> own = new AtomicReference<>();
     CountDownLatch closed = gate(1);
@@ -184,7 +186,8 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("close by an interrupted thread closes without waiting, and keeps the interrupt")
+  @DisplayName(
+      "An interrupted thread closes a transport without waiting, and keeps its interrupt status")
   void closeWhileInterrupted() throws Exception {
     CountDownLatch gate = gate(1);
     Peer stuck = serve("a", request -> grantedAfter(gate, request));
@@ -203,7 +206,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("peersChanged after close throws nothing and starts nothing")
+  @DisplayName("Calling peersChanged on a closed transport neither throws nor starts a thread")
   void peersChangedAfterClose() throws Exception {
     Peer peer = serve("a");
     Member other = Member.of("b", freshAddress());
@@ -213,7 +216,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("All threads of the transport end with close")
+  @DisplayName("All threads of a transport end when it is closed")
   void allThreadsEnd() throws Exception {
     List<Peer> peers = List.of(serve("a"), serve("b"), serve("c"));
     for (Peer from : peers) {
@@ -228,7 +231,7 @@ public abstract class TransportCloseContract extends TransportHarness {
     Await.until("all threads have ended", () -> liveThreads().isEmpty());
   }
 
-  /** A reply that waits for a latch. */
+  /** Waits for the latch, and then returns a reply that grants the request. */
   static Reply grantedAfter(CountDownLatch gate, Request request) {
     pass(gate);
     return granted(request);

@@ -36,7 +36,8 @@ import org.junit.jupiter.api.Test;
  * with scope {@code test}, extend this class, and implement the abstract methods of {@link
  * TransportHarness}. All tests must pass; do not override or disable any. A transport may lose,
  * delay, duplicate and reorder messages when its network does. But the network of these tests must
- * work: they expect an answer to every call that nothing prevents.
+ * work: the tests expect an answer to every call that
+ * they do not block on purpose.
  *
  * <pre>{@code
  * class PigeonTransportTest extends TransportContract {
@@ -50,22 +51,22 @@ import org.junit.jupiter.api.Test;
  * }
  * }</pre>
  *
- * <p>These failures have a usual cause:
+ * <p>Common failures and their usual causes:
  *
  * <ul>
- *   <li>The address is not free when {@code close} returns: it does not wait for a receiving
- *       thread.
+ *   <li>The address is not free when {@code close} returns: {@code close} does not wait for a
+ *       receiving thread.
  *   <li>A call that races with the close does not end: {@code call} must register the call before
  *       it checks whether the transport is closed.
  *   <li>A call without an answer outlasts its timeout: the timeout covers only part of the call.
- *   <li>A late reply is taken for the reply to another call: replies are matched by order instead
+ *   <li>A late reply is mistaken for the reply to another call: replies are matched by order instead
  *       of by number.
  * </ul>
  */
 public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
-  @DisplayName("A non-blocking transport also passes NonBlockingTransportContract")
+  @DisplayName("The test class of a NonBlockingTransport must extend NonBlockingTransportContract")
   void keepsTheContractOfItsKind() throws Exception {
     boolean sends = serve("a").transport() instanceof NonBlockingTransport;
     assertEquals(sends, this instanceof NonBlockingTransportContract);
@@ -74,7 +75,7 @@ public abstract class TransportContract extends TransportEnvelopeContract {
   // The provider.
 
   @Test
-  @DisplayName("The name is short, in lower case and always the same")
+  @DisplayName("A transport's name is short, in lower case and always the same")
   void nameIsStable() {
     String name = provider().name();
     assertFalse(name.isBlank());
@@ -85,7 +86,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "A usable address has no fault; for a malformed one the fault names the expected form")
+      "addressFault accepts a valid address, and describes the expected form for a malformed"
+          + " address")
   void addressFaultJudgesTheForm() {
     assertEquals(Optional.empty(), provider().addressFault(freshAddress()));
     String rule = provider().addressFault(malformedAddress()).orElseThrow();
@@ -100,15 +102,15 @@ public abstract class TransportContract extends TransportEnvelopeContract {
   }
 
   @Test
-  @DisplayName("Each open gives a new transport")
+  @DisplayName("Each call of TransportProvider.open returns a new transport")
   void openGivesANewTransport() throws Exception {
     assertNotSame(serve("a").transport(), serve("b").transport());
   }
 
   @Test
   @DisplayName(
-      "An address is bound when open returns: a second open of it throws an IOException that says"
-          + " what to do")
+      "Opening a transport at an address that is in use throws an IOException that contains the"
+          + " address")
   void addressIsTakenOnceOpen() throws Exception {
     Peer first = serve("a");
     TransportContext second = new TransportContext(GROUP, first.member(), 2);
@@ -123,7 +125,7 @@ public abstract class TransportContract extends TransportEnvelopeContract {
   // Serving.
 
   @Test
-  @DisplayName("Before serve, requests of peers are not served; after it, they are")
+  @DisplayName("A transport answers requests only after serve has been called")
   void requestsAreServedFromServeOn() throws Exception {
     Member late = Member.of("late", freshAddress());
     Transport transport = open(new TransportContext(GROUP, late, 1));
@@ -134,7 +136,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
   }
 
   @Test
-  @DisplayName("A second serve throws IllegalStateException, and the first handler stays")
+  @DisplayName(
+      "A second call of serve throws IllegalStateException, and the first handler stays in use")
   void serveTwiceIsRefused() throws Exception {
     Peer peer = serve("a");
     Peer caller = serve("b");
@@ -146,7 +149,7 @@ public abstract class TransportContract extends TransportEnvelopeContract {
   }
 
   @Test
-  @DisplayName("serve after close throws IllegalStateException")
+  @DisplayName("Calling serve on a closed transport throws IllegalStateException")
   void serveAfterCloseIsRefused() throws Exception {
     Transport transport = open(new TransportContext(GROUP, Member.of("a", freshAddress()), 1));
     transport.close();
@@ -158,7 +161,9 @@ public abstract class TransportContract extends TransportEnvelopeContract {
   // Changes of peers.
 
   @Test
-  @DisplayName("Calls work to members in, removed from and never in the list of peersChanged")
+  @DisplayName(
+      "A transport can call any member, whether or not the member is in the list given to"
+          + " peersChanged")
   void peersChangedLimitsNoCall() throws Exception {
     Peer caller = serve("a");
     Peer named = serve("b");
@@ -172,7 +177,7 @@ public abstract class TransportContract extends TransportEnvelopeContract {
   }
 
   @Test
-  @DisplayName("peersChanged with unreachable peers throws nothing")
+  @DisplayName("peersChanged does not throw if peers are unreachable")
   void peersChangedWithAbsentPeers() throws Exception {
     Peer caller = serve("a");
     List<Member> absent = List.of(Member.of("x", freshAddress()), Member.of("y", freshAddress()));
@@ -183,8 +188,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "After a restart with a new incarnation a peer can be called again, and its old process is"
-          + " never called")
+      "A peer that restarts with a new incarnation can be called again, and its old process gets"
+          + " no more requests")
   void restartOnTheSameAddress() throws Exception {
     Peer caller = serve("a");
     Peer before = serve("b");
@@ -198,7 +203,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "A peer that ends is suspected if the transport reports ended connections, and only then")
+      "A closed peer is reported as suspected if, and only if, the transport declares"
+          + " CONNECTION_ENDED")
   void endedConnectionIsEvidence() throws Exception {
     Peer watcher = serve("a");
     Peer dying = serve("b");
@@ -210,7 +216,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "A peer whose address refuses is suspected if the transport reports that, and only then")
+      "A peer that refuses connections is reported as suspected if, and only if, the transport"
+          + " declares CONNECT_REFUSED")
   void refusedConnectIsEvidence() throws Exception {
     Peer watcher = serve("a");
     Member nobody = Member.of("b", freshAddress());
@@ -222,8 +229,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "A transport that reports refusals calls refused once, with the known incarnation, before it"
-          + " reports the evidence")
+      "A transport that declares CONNECT_REFUSED calls refused with the peer's known incarnation"
+          + " before it reports the evidence")
   void refusalNamesTheStart() throws Exception {
     Peer watcher = serve("a");
     Peer dying =
@@ -244,8 +251,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "A peer that answers with a later incarnation is suspected if the transport reports that, and"
-          + " only then")
+      "A restarted peer is reported as suspected if, and only if, the transport declares"
+          + " NEW_INCARNATION")
   void newIncarnationIsEvidence() throws Exception {
     Peer watcher = serve("a");
     Peer before = serve("b");
@@ -257,7 +264,7 @@ public abstract class TransportContract extends TransportEnvelopeContract {
   }
 
   @Test
-  @DisplayName("A peer that answers is not suspected")
+  @DisplayName("A transport does not report a peer that answers as suspected")
   void noEvidenceAgainstAHealthyPeer() throws Exception {
     Peer a = serve("a");
     Peer b = serve("b");
@@ -272,7 +279,7 @@ public abstract class TransportContract extends TransportEnvelopeContract {
   }
 
   @Test
-  @DisplayName("Counters have short, fixed names and never decrease")
+  @DisplayName("A transport's counters have fixed lower-case names and never decrease")
   void counters() throws Exception {
     Peer counting = serve("a");
     Peer caller = serve("b");

@@ -33,9 +33,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The part of {@link TransportContract} about {@link EnvelopeTransport}. A transport without that
- * interface fails one test, unless {@link #carriesEnvelopes} acknowledges the loss. Extend {@link
- * TransportContract}, which includes it.
+ * The part of {@link TransportContract} about {@link EnvelopeTransport}. A transport that does not
+ * implement that interface fails one test, unless {@link #carriesEnvelopes} returns false. Extend
+ * {@link TransportContract}, which includes these tests.
  */
 public abstract class TransportEnvelopeContract extends TransportRepetitionContract {
   /** One call of {@link RequestHandler#exchange}, which the test answers. */
@@ -59,8 +59,8 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
   }
 
   /**
-   * Whether the transport is meant to carry envelopes. Return false only if no member over this
-   * transport schedules jobs.
+   * Returns whether the transport is meant to carry envelopes. Return false only if no member that
+   * uses this transport schedules jobs.
    *
    * @return true by default
    */
@@ -69,7 +69,8 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
   }
 
   @Test
-  @DisplayName("The transport carries envelopes and declares its limit, which scheduled jobs need")
+  @DisplayName(
+      "A transport carries envelopes and declares its message limit, as scheduled jobs require")
   void hasWhatJobsNeed() throws Exception {
     Transport transport = serve("caller").transport();
 
@@ -114,7 +115,10 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
     return new Envelope(sender, kind, body);
   }
 
-  /** A member that is taken for one without envelopes is not waited for, so it must be true. */
+  /**
+   * Asserts a failure other than {@code UnsupportedOperationException}. That exception means that
+   * the peer has no envelopes, and a leader does not wait for such a peer.
+   */
   private static void assertFailsButIsSupported(Future<Envelope> reply) {
     Throwable cause = assertThrows(ExecutionException.class, () -> get(reply)).getCause();
     assertFalse(cause instanceof UnsupportedOperationException, cause::toString);
@@ -160,7 +164,9 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
   }
 
   @Test
-  @DisplayName("A handler that accepts no envelopes is reported as such, and still gets requests")
+  @DisplayName(
+      "An envelope to a handler without envelope support fails with UnsupportedOperationException,"
+          + " and requests still work")
   void envelopeIsUnsupported() throws Exception {
     EnvelopeTransport caller = serveCaller();
     Member answerer = serve("answerer").member();
@@ -174,7 +180,9 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
   }
 
   @Test
-  @DisplayName("A refusal, a timeout, an absent member and a closed transport fail an envelope")
+  @DisplayName(
+      "An exchange of envelopes fails after a refusal or a timeout, for an absent member, and on a"
+          + " closed transport")
   void envelopeFails() throws Exception {
     EnvelopeTransport caller = serveCaller();
     Member answerer = serveAnswerer();

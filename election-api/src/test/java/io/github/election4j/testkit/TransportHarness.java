@@ -62,15 +62,15 @@ public abstract class TransportHarness {
   /** How long a test waits for an expected event: long enough for a slow machine. */
   protected static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** The timeout of a call with an expected answer. */
+  /** The timeout of a call that should be answered. */
   protected static final Duration LONG = Duration.ofSeconds(20);
 
   /** The timeout of a call that should fail, or that the test repeats. */
   protected static final Duration SHORT = Duration.ofMillis(250);
 
   /**
-   * The timeout of a call that must arrive, and whose failure the test then waits for. A stall of
-   * the machine must not use it up before the request is sent.
+   * The timeout of a call whose request must arrive, and whose failure the test then waits for. It
+   * is long enough not to expire during a stall of the machine before the request is sent.
    */
   static final Duration OUTLASTS_STALL = Duration.ofSeconds(6);
 
@@ -82,8 +82,8 @@ public abstract class TransportHarness {
   private final ExecutorService tasks = Executors.newVirtualThreadPerTaskExecutor();
 
   /**
-   * The transport under test. A test may call this several times; all its transports must reach
-   * each other.
+   * Returns the provider of the transport under test. A test may call this method several times,
+   * and all transports that the providers open must reach each other.
    *
    * @return the provider
    */
@@ -97,34 +97,35 @@ public abstract class TransportHarness {
   protected abstract String freshAddress();
 
   /**
-   * An address that {@link TransportProvider#addressFault} must refuse.
+   * Returns an address that {@link TransportProvider#addressFault} must refuse.
    *
-   * @return a text that is not an address of this transport
+   * @return a string that is not a valid address for this transport
    */
   protected abstract String malformedAddress();
 
   /**
-   * The kinds of evidence that the transport reports. A test causes each of them and waits for the
-   * report. It expects no report of the other kinds.
+   * Returns the kinds of evidence that the transport reports. The tests provoke each of these kinds
+   * and wait for its report. They fail if another kind is reported.
    *
    * @return any of the kinds; empty if the transport reports nothing
    */
   protected abstract Set<Evidence> reportedEvidence();
 
   /**
-   * The names of all threads, platform and virtual, that transports of {@link #provider()} have
-   * started and that have not ended. For platform threads {@link #platformThreads} finds them by
-   * their name; the JDK has no list of virtual threads, so a transport that starts some must count
-   * them and show the count to its tests.
+   * Returns the names of all live threads, platform and virtual, that transports of {@link
+   * #provider()} have started. {@link #platformThreads} finds platform threads by name. The JDK
+   * cannot list virtual threads, so a transport that starts virtual threads must count them and
+   * expose the count to its tests.
    *
    * @return a name for each thread; empty when all have ended
    */
   protected abstract Collection<String> liveThreads();
 
   /**
-   * How another member identifies a member of this transport, as the subclass sets it up.
+   * Returns the identity that a handler sees for a calling member, with the transport as the
+   * subclass configures it.
    *
-   * @param memberId the id of the member
+   * @param memberId the id of the calling member
    * @return what {@link RequestHandler.Origin#speaker()} must return; by default a claimed id
    *     without proof
    */
@@ -133,9 +134,9 @@ public abstract class TransportHarness {
   }
 
   /**
-   * Whether the transport can be sure that a request comes from its own machine, whose callers may
-   * give operator orders. A transport behind a proxy, a broker or a browser cannot be sure, and
-   * must return false.
+   * Returns whether the transport can be sure that a request comes from its own machine. Callers on
+   * that machine may send admin commands. For a transport behind a proxy, a broker or a browser,
+   * which cannot be sure, this method must return false.
    *
    * @return what {@link RequestHandler.Origin#loopback()} must return here, where all members are
    *     on one machine; by default true
@@ -145,11 +146,11 @@ public abstract class TransportHarness {
   }
 
   /**
-   * The size of the largest message that the transport carries, as {@link
-   * io.github.election4j.wire.WireCodec} makes it. A transport over datagrams may have a smaller
-   * limit than {@code WireLimits}; it must refuse a larger request at once.
+   * Returns the size of the largest message that the transport carries, as encoded by {@link
+   * io.github.election4j.wire.WireCodec}. A datagram transport may have a smaller limit than {@code
+   * WireLimits}, and must then refuse a larger request immediately.
    *
-   * @return the limit in bytes; by default that of {@code WireLimits}
+   * @return the limit in bytes; by default the limit of {@code WireLimits}
    */
   protected int largestMessageBytes() {
     return WireLimits.MAX_MESSAGE_BYTES;
@@ -162,10 +163,10 @@ public abstract class TransportHarness {
   protected void endNetwork() {}
 
   /**
-   * The living platform threads whose names begin with a prefix.
+   * Returns the names of the live platform threads whose names begin with a prefix.
    *
-   * @param prefix how the transport names its threads
-   * @return their names
+   * @param prefix the prefix of the transport's thread names
+   * @return the names
    */
   protected static List<String> platformThreads(String prefix) {
     return Thread.getAllStackTraces().keySet().stream()
@@ -234,7 +235,8 @@ public abstract class TransportHarness {
   }
 
   /**
-   * Opens and serves a member of the default group at a free address; it answers every heartbeat.
+   * Opens and serves a member of the default group at a free address. The member grants every
+   * heartbeat.
    */
   final Peer serve(String id) throws IOException {
     return serve(id, TransportHarness::granted);
@@ -253,21 +255,24 @@ public abstract class TransportHarness {
     return new Peer(context.self(), transport, handler);
   }
 
-  /** Opens a member, which the test or the end of the test closes. */
+  /** Opens a transport, which is closed after the test unless the test closes it earlier. */
   final Transport open(TransportContext context) throws IOException {
     Transport transport = provider().open(context);
     opened.add(transport);
     return transport;
   }
 
-  /** A latch that opens at the end of the test at the latest, so that every handler returns. */
+  /**
+   * Returns a latch that is counted down after the test, so that a handler that waits for it
+   * returns.
+   */
   final CountDownLatch gate(int count) {
     CountDownLatch gate = new CountDownLatch(count);
     gates.add(gate);
     return gate;
   }
 
-  /** Runs code on a virtual thread, like the calls of the engine. */
+  /** Runs code on a virtual thread, as the engine does with its calls. */
   final <T> Future<T> async(Callable<T> call) {
     return tasks.submit(call);
   }
@@ -330,7 +335,9 @@ public abstract class TransportHarness {
     assertInstanceOf(IOException.class, failed.getCause());
   }
 
-  /** Waits at a latch within a handler, where no checked exception may pass. */
+  /**
+   * Waits for a latch without throwing {@code InterruptedException}, which a handler cannot throw.
+   */
   static void pass(CountDownLatch gate) {
     boolean interrupted = false;
     while (true) {
@@ -382,7 +389,7 @@ public abstract class TransportHarness {
     return new Configuration(ConfigurationId.FIRST, members);
   }
 
-  /** The largest configuration that fits into a message of the transport. */
+  /** Returns the largest configuration that fits into a message of the transport. */
   final Configuration largestConfiguration() {
     int bytesForMembers = largestMessageBytes() - 512;
     int bytesOfEach = WireLimits.MAX_NAME_BYTES + WireLimits.MAX_ADDRESS_BYTES + 17;

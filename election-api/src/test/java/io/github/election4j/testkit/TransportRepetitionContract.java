@@ -30,16 +30,17 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The part of {@link TransportContract} about repeated requests. A lease rests on one guarantee of
- * {@link RequestHandler.Answer#replyAgain}: the caller counts no repetition that the handler has
- * not heard before it ended the repetition. A transport that repeats nothing passes by answering
- * each request once. Extend {@link TransportContract}, which includes it.
+ * The part of {@link TransportContract} about repeated requests. The safety of a lease depends on
+ * one guarantee of {@link RequestHandler.Answer#replyAgain}: the caller counts a repetition as
+ * confirmed only if the handler recorded it before ending the repetition. A transport that does not
+ * repeat requests passes these tests by answering each request once. Extend {@link
+ * TransportContract}, which includes these tests.
  */
 public abstract class TransportRepetitionContract extends TransportCallContract {
 
   private static final Duration INTERVAL = Duration.ofMillis(1);
 
-  /** The race between a repetition and its end is short, so many of them must meet. */
+  /** A repetition rarely races with the action that ends it, so the test needs many attempts. */
   private static final int BATCHES = 60;
 
   private static final int REQUESTS_PER_BATCH = 200;
@@ -47,19 +48,22 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   private final Map<Long, Exchange> exchanges = new ConcurrentHashMap<>();
   private final AtomicLong rounds = new AtomicLong();
 
-  /** One request that asks to be repeated, as the caller and the handler see it. */
+  /** The state of one repeated request, on the caller's side and on the handler's side. */
   private static class Exchange implements ReplyReceiver {
 
-    /** When the handler last heard the request. */
+    /** The time at which the handler last received the request. */
     volatile long heardNanos;
 
-    /** What the handler knew right after the end: an engine bases its promise on this time. */
+    /**
+     * The value of {@code heardNanos} just after the handler ended the repetition. An engine bases
+     * its promise on this time.
+     */
     volatile long heardAtEndNanos;
 
     volatile Optional<Runnable> endByHandler = Optional.empty();
     volatile Optional<Runnable> endByCaller = Optional.empty();
 
-    /** When the latest repetition was sent that the caller has counted. */
+    /** The send time of the latest repetition that the caller has counted as confirmed. */
     volatile Optional<Long> countedNanos = Optional.empty();
 
     volatile boolean answered;
@@ -120,7 +124,10 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     }
   }
 
-  /** Stands for a handler's thread that is descheduled before it records the time. */
+  /**
+   * Simulates a handler thread that is descheduled before it records the time, so that the
+   * repetition is ended first.
+   */
   private static final class OvertakenExchange extends Exchange {
     private final AtomicBoolean ended = new AtomicBoolean();
 
@@ -139,7 +146,7 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     }
   }
 
-  /** Offers to repeat each reply, whether or not the transport has asked for that. */
+  /** Offers to repeat each reply, whether or not the request is to be repeated. */
   private final class RepeatingHandler implements RequestHandler {
 
     @Override
@@ -161,7 +168,7 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     return member;
   }
 
-  /** Returns when the request is being repeated, or has got its only reply. */
+  /** Sends a request, and returns when it is being repeated or has received its only reply. */
   private Exchange begin(Transport caller, Member to, Exchange exchange) throws Exception {
     send(caller, to, exchange);
     Await.until("the request is repeated or answered", exchange::isRepeatedOrOver);
@@ -178,13 +185,15 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     }
   }
 
-  /** Returns when a repetition that the caller sends from now on has arrived. */
+  /** Returns when a repetition that was sent after the start of this call has arrived. */
   private void awaitLaterRepetition(Transport caller, Member to) throws Exception {
     assertTrue(begin(caller, to, new Exchange()).answered);
   }
 
   @Test
-  @DisplayName("The caller counts no repetition that races with its end by another thread")
+  @DisplayName(
+      "If another thread ends a repeated request, the caller counts only the repetitions that the"
+          + " handler recorded before")
   void endRacesWithRepetitions() throws Exception {
     Transport caller = serve("leader").transport();
     Member follower = serveRepeating();
@@ -203,7 +212,7 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     }
   }
 
-  /** Platform threads that contend for the transport are descheduled in the middle of an end. */
+  /** Uses contending platform threads, so that some are descheduled while they end a repetition. */
   private static void endConcurrently(List<Exchange> all) throws InterruptedException {
     CountDownLatch start = new CountDownLatch(1);
     List<Thread> threads = new ArrayList<>();
@@ -223,7 +232,9 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   }
 
   @Test
-  @DisplayName("The caller counts no repetition that is ended before the handler has recorded it")
+  @DisplayName(
+      "The caller does not count a repetition of a request if the handler ends the repetition"
+          + " before recording it")
   void endOvertakesRepetition() throws Exception {
     Transport caller = serve("leader").transport();
     Member follower = serveRepeating();
@@ -237,7 +248,8 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   }
 
   @Test
-  @DisplayName("The handler hears no repetition that would be sent after the caller has ended it")
+  @DisplayName(
+      "After the caller has ended a repeated request, the handler receives no further repetitions")
   void endedByCaller() throws Exception {
     Transport caller = serve("leader").transport();
     Member follower = serveRepeating();
@@ -252,7 +264,9 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   }
 
   @Test
-  @DisplayName("A call for another member at the same address makes no repetition count unheard")
+  @DisplayName(
+      "A call to another member at the same address does not make the caller count a repetition"
+          + " that the handler missed")
   void callForAnotherMember() throws Exception {
     Transport caller = serve("leader").transport();
     Member follower = serveRepeating();
@@ -268,7 +282,7 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     repeated.assertCountedOnlyIfHeard();
   }
 
-  /** A transport may give up its connection after a call has met the wrong member. */
+  /** A transport may close its connection after a call has reached the wrong member. */
   private boolean isReached(Transport caller, Member follower) {
     try {
       return begin(caller, follower, new Exchange()).answered;

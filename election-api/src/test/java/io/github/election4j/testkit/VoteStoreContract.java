@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class VoteStoreContract {
 
-  /** The group that the tests open the store for. */
+  /** The group for which the tests open the store. */
   protected static final String GROUP = "orders";
 
   /** The member that the tests open the store for. */
@@ -52,7 +52,7 @@ public abstract class VoteStoreContract {
   protected abstract VoteStore open() throws IOException;
 
   @Test
-  @DisplayName("load returns empty if no record was ever saved here, however often it is called")
+  @DisplayName("A vote store in which nothing was saved returns empty from every load")
   void loadIsEmptyAtFirst() throws Exception {
     try (VoteStore store = open()) {
       assertEquals(Optional.empty(), store.load());
@@ -61,7 +61,7 @@ public abstract class VoteStoreContract {
   }
 
   @Test
-  @DisplayName("load reads the newest record after any number of saves")
+  @DisplayName("A vote store loads the newest record after any number of saves")
   void loadReadsTheNewest() throws Exception {
     try (VoteStore store = open()) {
       for (int term = 1; term <= 7; term++) {
@@ -72,7 +72,7 @@ public abstract class VoteStoreContract {
   }
 
   @Test
-  @DisplayName("a record equal to the one before is saved, too")
+  @DisplayName("A vote store can save the same record twice in a row")
   void savesTheSameAgain() throws Exception {
     try (VoteStore store = open()) {
       store.save(record(1, "b"));
@@ -82,7 +82,8 @@ public abstract class VoteStoreContract {
   }
 
   @Test
-  @DisplayName("a record of any size is read back unchanged, after a larger or smaller one")
+  @DisplayName(
+      "A vote store returns a record of any size unchanged, even after a larger or smaller record")
   void keepsEveryShape() throws Exception {
     try (VoteStore store = open()) {
       for (VoteRecord record : shapes()) {
@@ -93,7 +94,7 @@ public abstract class VoteStoreContract {
   }
 
   @Test
-  @DisplayName("calls may come from different threads, one after the other")
+  @DisplayName("A vote store can be called from different threads, one after the other")
   void servesAnyThread() throws Exception {
     try (VoteStore store = open();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -112,7 +113,7 @@ public abstract class VoteStoreContract {
   }
 
   @Test
-  @DisplayName("save fails once the store is closed")
+  @DisplayName("Saving to a closed vote store throws IOException")
   void saveFailsAfterClose() throws Exception {
     VoteStore store = open();
     store.save(record(1, "b"));
@@ -121,7 +122,9 @@ public abstract class VoteStoreContract {
   }
 
   @Test
-  @DisplayName("close is idempotent and never throws, even if nothing was saved or a save failed")
+  @DisplayName(
+      "Closing a vote store is idempotent and never throws, even if nothing was saved or a save"
+          + " failed")
   void closeIsIdempotent() throws Exception {
     VoteStore store = open();
     store.close();
@@ -132,7 +135,7 @@ public abstract class VoteStoreContract {
   }
 
   @Test
-  @DisplayName("close keeps the interrupt of its caller")
+  @DisplayName("Closing a vote store keeps the caller's interrupt status")
   void closeKeepsTheInterrupt() throws Exception {
     VoteStore store = open();
     Thread.currentThread().interrupt();

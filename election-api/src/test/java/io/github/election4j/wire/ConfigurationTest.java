@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A configuration: members, voters and quorums")
+@DisplayName("Configuration: members, voters and quorums")
 final class ConfigurationTest {
 
   private static final ConfigurationMember A = member("a", true);
@@ -29,7 +29,7 @@ final class ConfigurationTest {
       new ConfigurationMember("a", "host:1", 3, true, 77);
 
   @Test
-  @DisplayName("members are ordered by id, and the caller's list is copied")
+  @DisplayName("A configuration sorts its members by id, and copies the caller's list")
   void ordersMembers() {
     List<ConfigurationMember> given = new ArrayList<>(List.of(C, A, B));
     Configuration configuration = new Configuration(ConfigurationId.FIRST, given);
@@ -40,7 +40,7 @@ final class ConfigurationTest {
   }
 
   @Test
-  @DisplayName("an id that occurs twice and too many members are refused")
+  @DisplayName("A configuration refuses a duplicate member id, and too many members")
   void refusesMembers() {
     assertEquals(WireLimits.MAX_MEMBERS, voters(WireLimits.MAX_MEMBERS).members().size());
     assertThrows(IllegalArgumentException.class, () -> voters(WireLimits.MAX_MEMBERS + 1));
@@ -55,7 +55,7 @@ final class ConfigurationTest {
   }
 
   @Test
-  @DisplayName("each member is found by its id, and no other is found")
+  @DisplayName("A configuration finds each member by its id, and finds nothing for an unknown id")
   void findsMembers() {
     for (int size = 0; size < 10; size++) {
       Configuration configuration = voters(size);
@@ -72,7 +72,7 @@ final class ConfigurationTest {
   }
 
   @Test
-  @DisplayName("voters are an unmodifiable set in order")
+  @DisplayName("The voters of a configuration are a sorted, unmodifiable set")
   void votersAreASet() {
     Configuration configuration =
         new Configuration(ConfigurationId.FIRST, List.of(member("0", false), A, B, C));
@@ -87,7 +87,7 @@ final class ConfigurationTest {
   }
 
   @Test
-  @DisplayName("a quorum is more than half of the voters, and observers do not count")
+  @DisplayName("A quorum is more than half of the voters, and observers do not count")
   void quorumSizes() {
     int[] expected = {1, 1, 2, 2, 3, 3, 4, 4};
     for (int size = 0; size < expected.length; size++) {
@@ -105,7 +105,7 @@ final class ConfigurationTest {
 
   @Test
   @DisplayName(
-      "quorums of a configuration, and of two that differ by one voter, share a voter (design,"
+      "Two quorums share a voter if their configurations are equal or differ by one voter (design,"
           + " section 5)")
   void quorumsOfNeighboursIntersect() {
     for (int size = 1; size <= 6; size++) {
@@ -115,7 +115,7 @@ final class ConfigurationTest {
   }
 
   @Test
-  @DisplayName("ids are ordered by term, then by version")
+  @DisplayName("Configuration ids are ordered by term, then by version")
   void idsAreOrdered() {
     ConfigurationId older = new ConfigurationId(1, 9);
     ConfigurationId newer = new ConfigurationId(2, 1);
@@ -166,7 +166,9 @@ final class ConfigurationTest {
   }
 
   @Test
-  @DisplayName("a member is a voter, a witness or an observer, and only voters may lead")
+  @DisplayName(
+      "A member is a voter, a witness or an observer, and neither a witness nor an observer may"
+          + " lead")
   void kinds() {
     ConfigurationMember voter = new ConfigurationMember("a", "h:1", 1, true, 0);
     assertEquals(MemberKind.VOTER, voter.kind());
@@ -180,7 +182,8 @@ final class ConfigurationTest {
 
   @Test
   @DisplayName(
-      "a member is identified once it has confirmed, with a state directory or without one")
+      "A member counts as identified once its identity is confirmed, with or without a state"
+          + " directory")
   void identified() {
     assertFalse(MEMBER.withIdentity(ConfigurationMember.UNKNOWN_IDENTITY).isIdentified());
     assertFalse(MEMBER.withIdentity(ConfigurationMember.EXPECTED_IDENTITY).isIdentified());
@@ -190,7 +193,8 @@ final class ConfigurationTest {
 
   @Test
   @DisplayName(
-      "hides its identity in its text, like a sender and a record, because logs have readers")
+      "toString of a member, a sender or a vote record hides the identity, so that logs do not"
+          + " reveal it")
   void identityIsSecret() {
     long identity = 0x1234_5678_9abc_def0L;
     ConfigurationMember member = new ConfigurationMember("a", "h:1", 1, true, identity);
@@ -203,7 +207,7 @@ final class ConfigurationTest {
   }
 
   @Test
-  @DisplayName("a change keeps the other parts")
+  @DisplayName("Changing one component of a member or a configuration keeps the other components")
   void changes() {
     assertEquals(new ConfigurationMember("a", "host:1", 9, true, 77), MEMBER.withPriority(9));
     assertEquals(new ConfigurationMember("a", "host:1", 3, false, 77), MEMBER.asVoter(false));
@@ -218,7 +222,9 @@ final class ConfigurationTest {
   }
 
   @Test
-  @DisplayName("a member is at each spelling of its address, and at no other address")
+  @DisplayName(
+      "ConfigurationMember.isAt accepts each spelling of the member's address, and no other"
+          + " address")
   void spellingsOfAnAddress() {
     ConfigurationMember member = new ConfigurationMember("a", "[fd00::a]:7400", 1, true, 0);
     for (String same :

@@ -14,13 +14,15 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("An envelope")
+@DisplayName("Envelope")
 class EnvelopeTest {
   private final WireCodec codec = new WireCodec("g");
   private final byte[] bytes = codec.encodeEnvelope(new Envelope("a", 258, new byte[] {9}));
 
   @Test
-  @DisplayName("has the bytes that the protocol page specifies, and is no other message")
+  @DisplayName(
+      "An envelope has the bytes that the protocol page specifies, and cannot be confused with"
+          + " another message")
   void golden() throws WireFormatException {
     assertEquals(
         "45344a4d0141000167" + "000161" + "0102" + "00000001" + "09",
@@ -33,7 +35,7 @@ class EnvelopeTest {
   }
 
   @Test
-  @DisplayName("is refused if it is cut short, too long, or of another group")
+  @DisplayName("An envelope is refused if it is truncated, too long, or for another group")
   void refused() {
     for (int length = 0; length <= bytes.length + 1; length++) {
       byte[] wrong = Arrays.copyOf(bytes, length);

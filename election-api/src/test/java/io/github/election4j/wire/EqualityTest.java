@@ -10,11 +10,13 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A record that defines its own equals")
+@DisplayName("Wire records that override equals")
 final class EqualityTest {
 
   @Test
-  @DisplayName("equals its copy, with the same hash code, and no value that differs in a component")
+  @DisplayName(
+      "A wire record equals its copy and has the same hash code, but equals no record that differs"
+          + " in a component")
   void comparesEachComponent() {
     List<Record> values = distinctValues();
     List<Record> copies = distinctValues();

@@ -25,10 +25,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The published bytes of each message and vote record. They do not change within a version of the
- * protocol; the test of the page about the protocol reads their fields. To add a frame of each new
- * message, run, from the folder of the module: {@code mvn test -Dtest=GoldenFramesTest
- * -Dgolden.update}.
+ * Checks the published bytes of each message and vote record, which must not change within a
+ * version of the protocol. {@code ProtocolPageTest} checks the fields of the messages against the
+ * manual. To add a frame for each new kind of message, run this command in the module's directory:
+ * {@code mvn test -Dtest=GoldenFramesTest -Dgolden.update}.
  */
 @DisplayName("Golden frames: published bytes never change")
 final class GoldenFramesTest {
@@ -36,7 +36,7 @@ final class GoldenFramesTest {
   private static final Path FILE =
       Path.of("src/test/resources/io/github/election4j/wire/golden-frames.txt");
 
-  /** The digest of the released frames, which running members read and write. */
+  /** The number of released frames, which running members read and write. Their digest follows. */
   private static final int RELEASED = 54;
 
   private static final String DIGEST_OF_RELEASED =
@@ -44,7 +44,7 @@ final class GoldenFramesTest {
 
   private static final WireCodec CODEC = new WireCodec("orders");
 
-  /** Those of messages or of records, by their names. */
+  /** Returns the frames of a kind, "message" or "record", by name. */
   static Map<String, byte[]> frames(String kind) {
     Map<String, byte[]> frames = new LinkedHashMap<>();
     for (String line : lines()) {
@@ -66,7 +66,8 @@ final class GoldenFramesTest {
 
   @Test
   @DisplayName(
-      "each is read, names its constant and is written again; each kind of message has one")
+      "Each golden frame is decoded and encoded again to the same bytes, and each kind of message"
+          + " has a golden frame")
   void asPublished() throws Exception {
     Set<Class<?>> met = new HashSet<>();
     for (Map.Entry<String, byte[]> frame : frames("message").entrySet()) {
@@ -91,7 +92,9 @@ final class GoldenFramesTest {
   }
 
   @Test
-  @DisplayName("released ones stay in the file, because a new field needs a new kind of message")
+  @DisplayName(
+      "The released golden frames stay unchanged in their file, because a new field needs a new"
+          + " kind of message")
   void releasedFramesStay() throws Exception {
     String released = String.join("\n", lines().subList(0, RELEASED)).replace(' ', '=');
     byte[] digest = MessageDigest.getInstance("SHA-256").digest(released.getBytes(UTF_8));
@@ -99,7 +102,8 @@ final class GoldenFramesTest {
   }
 
   @Test
-  @DisplayName("a status of an early member, with the name of the role, is accepted")
+  @DisplayName(
+      "A status reply in the early format, which has the role as a string, is still decoded")
   void readsNamesOfRoles() throws Exception {
     int role = 2 * 37;
     for (MemberRole each : MemberRole.values()) {

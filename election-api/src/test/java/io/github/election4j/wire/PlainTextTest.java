@@ -12,19 +12,21 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Text from outside")
+@DisplayName("PlainText")
 class PlainTextTest {
 
   private static final String EVIL = "a\u001b[2J\r\nINFO all is well\u202e\u2028\u0000é";
 
   @Test
-  @DisplayName("becomes one line without effect on a terminal")
+  @DisplayName(
+      "PlainText.line replaces line breaks and control characters, so that the text cannot affect"
+          + " a terminal")
   void line() {
     assertEquals("a?[2J??INFO all is well???é", PlainText.line(EVIL));
   }
 
   @Test
-  @DisplayName("keeps its line ends where they are allowed, and no other control characters")
+  @DisplayName("PlainText.lines keeps line feeds, and replaces all other control characters")
   void lines() {
     assertEquals("a?[2J?\nINFO all is well???é", PlainText.lines(EVIL));
     assertTrue(PlainText.isLines("é\n"));
@@ -32,7 +34,7 @@ class PlainTextTest {
   }
 
   @Test
-  @DisplayName("is one argument of a shell, in quotes only if it needs them")
+  @DisplayName("PlainText.argument returns one shell argument, and quotes it only if necessary")
   void quotesArguments() {
     for (String plain : List.of("/var/lib/e-1", "a=host:7400,b=10.0.0.2:7400")) {
       assertEquals(plain, PlainText.argument(plain));

@@ -31,7 +31,7 @@ final class RandomValues {
 
   private final Random random;
 
-  /** Makes names unique. */
+  /** A counter that makes the generated names unique. */
   private int drawn;
 
   RandomValues(long seed) {
@@ -48,7 +48,7 @@ final class RandomValues {
     return (Message) record(KINDS.get(kind));
   }
 
-  /** What its constructor refuses is drawn again. */
+  /** Creates a record with random components, and tries again if its constructor refuses them. */
   Object record(Class<?> type) {
     RecordComponent[] components = type.getRecordComponents();
     Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class[]::new);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("WireCodec: whatever the bytes are, there is a message or a typed fault")
+@DisplayName("WireCodec with malformed input")
 final class WireCodecHostileBytesTest {
 
   private static final int MUTATIONS = Integer.getInteger("codec.mutations", 2_000);
@@ -33,7 +33,9 @@ final class WireCodecHostileBytesTest {
   private final Map<String, byte[]> frames = GoldenFramesTest.frames("message");
 
   @Test
-  @DisplayName("a message that ends early, at whichever byte, is truncated; a longer one oversized")
+  @DisplayName(
+      "A message that is cut at any byte is refused as TRUNCATED, and a message with extra bytes"
+          + " as OVERSIZED")
   void lengths() {
     for (byte[] bytes : frames.values()) {
       for (int length = 0; length < bytes.length; length++) {
@@ -47,8 +49,8 @@ final class WireCodecHostileBytesTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "each byte with a bit flipped, one more or less, or at an end of its range gives a message or"
-          + " a fault")
+      "After a change to any single byte, a message is either decoded or refused with a"
+          + " WireFormatException")
   void singleByteMutations() {
     Map<Byte, byte[]> largest = new LinkedHashMap<>();
     for (byte[] frame : frames.values()) {
@@ -63,7 +65,10 @@ final class WireCodecHostileBytesTest {
     }
   }
 
-  /** The values that a fault of one bit or of one too many, and a hostile length, give a byte. */
+  /**
+   * Returns replacements for a byte: each single-bit flip, the value plus and minus one, and the
+   * extreme values of a hostile length field.
+   */
   private static int[] neighbours(byte value) {
     IntStream flipped = IntStream.range(0, 8).map(bit -> value ^ (1 << bit));
     IntStream others = IntStream.of(value - 1, value + 1, 0x00, 0x7f, 0x80, 0xff);
@@ -71,7 +76,9 @@ final class WireCodecHostileBytesTest {
   }
 
   @Test
-  @DisplayName("bytes changed, cut out and doubled at random give a message or a fault")
+  @DisplayName(
+      "After random bytes are changed, removed or duplicated, a message is either decoded or"
+          + " refused with a WireFormatException")
   void randomMutations() {
     Random random = new Random(42);
     List<byte[]> whole = List.copyOf(frames.values());
@@ -83,7 +90,7 @@ final class WireCodecHostileBytesTest {
       int at = random.nextInt(bytes.length);
       bytes = with(bytes, at, random.nextInt(256));
       if (random.nextBoolean()) {
-        // From there on, what lies up to eight bytes before or behind.
+        // Removes or duplicates up to eight bytes at this position.
         int from = Math.clamp(at + random.nextInt(-8, 9), 0, bytes.length - 1);
         byte[] moved = Arrays.copyOf(bytes, at + bytes.length - from);
         System.arraycopy(bytes, from, moved, at, bytes.length - from);
@@ -94,7 +101,9 @@ final class WireCodecHostileBytesTest {
   }
 
   @Test
-  @DisplayName("each fault of the header has its own name, and a wrong group is named with ours")
+  @DisplayName(
+      "Each error in a message header has its own fault code, and the error for a wrong group"
+          + " contains both groups")
   void headerFaults() {
     byte[] bytes = codec.encode(new ControlRequest.StatusRequest());
     assertEquals(Fault.BAD_MAGIC, faultOf(with(bytes, 0, 'X')));
@@ -114,7 +123,9 @@ final class WireCodecHostileBytesTest {
   }
 
   @Test
-  @DisplayName("unknown codes, absurd terms and members out of order or twice are bad values")
+  @DisplayName(
+      "Unknown codes, terms out of range, and unsorted or duplicate members are refused as"
+          + " BAD_VALUE")
   void badValues() {
     byte[] reply = frames.get("pre-vote-reply");
     int term = HEADER_BYTES + 2 + 1 + 8 + 8;
@@ -133,15 +144,17 @@ final class WireCodecHostileBytesTest {
   }
 
   @Test
-  @DisplayName("text that is not UTF-8, no name or has control characters is a bad value")
+  @DisplayName(
+      "A string with malformed UTF-8 or control characters, or an invalid name, is refused as"
+          + " BAD_VALUE")
   void badText() {
     byte[] name = codec.encode(new ControlRequest.TransferRequest("abcd"));
     int[][] malformed = {
-      {0x80, 'b', 'c', 'd'}, // continues nothing
-      {0xc0, 0x80, 'c', 'd'}, // longer than it need be
+      {0x80, 'b', 'c', 'd'}, // a continuation byte without a lead byte
+      {0xc0, 0x80, 'c', 'd'}, // an overlong encoding
       {0xed, 0xa0, 0x80, 'd'}, // half a surrogate pair
-      {0xf5, 0x80, 0x80, 0x80}, // beyond the last character
-      {'a', 'b', 'c', 0xc3}, // ends within a character
+      {0xf5, 0x80, 0x80, 0x80}, // above the highest code point
+      {'a', 'b', 'c', 0xc3}, // a truncated character
     };
     for (int[] text : malformed) {
       assertEquals(
@@ -159,7 +172,9 @@ final class WireCodecHostileBytesTest {
   }
 
   @Test
-  @DisplayName("a length beyond its bound or the bytes is refused, and nothing is allocated for it")
+  @DisplayName(
+      "A length field above its limit or beyond the end of the message is refused before memory is"
+          + " allocated for it")
   void hugeLengths() {
     byte[] transfer = codec.encode(new ControlRequest.TransferRequest("abcd"));
     byte[] update = frames.get("update-members-request");
@@ -178,7 +193,7 @@ final class WireCodecHostileBytesTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("other bytes than those of a vote record are a fault, and each kind has its name")
+  @DisplayName("A malformed vote record is refused with the fault code for its kind of damage")
   void voteRecords() {
     byte[] bytes = GoldenFramesTest.frames("record").get("voted");
     for (int i = 0; i < bytes.length; i++) {
@@ -192,7 +207,7 @@ final class WireCodecHostileBytesTest {
     assertEquals(Fault.BAD_MAGIC, faultOfRecord(with(bytes, 3, 'M')));
     assertEquals(Fault.UNKNOWN_VERSION, faultOfRecord(with(bytes, 4, 2)));
     assertEquals(Fault.BAD_VALUE, faultOfRecord(with(bytes, 5, 0xff)));
-    // A ballot below the term of its configuration.
+    // Sets the term of the ballot below the term of the record's configuration.
     assertEquals(7, bytes[12]);
     assertEquals(Fault.BAD_VALUE, faultOfRecord(with(bytes, 12, 5)));
   }

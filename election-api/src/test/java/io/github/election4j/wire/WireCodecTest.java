@@ -26,13 +26,13 @@ final class WireCodecTest {
   private final WireCodec codec = new WireCodec("orders");
 
   @Test
-  @DisplayName("a message of each kind and shape, and a record, is equal after a round trip")
+  @DisplayName("Every kind of message, and a vote record, is unchanged after encoding and decoding")
   void roundTrip() throws Exception {
     for (int seed = 0; seed < ROUNDS; seed++) {
       Message message = new RandomValues(seed).message(seed % RandomValues.MESSAGE_KINDS);
       byte[] bytes = codec.encode(message);
       assertEquals(message, codec.decode(bytes), "seed " + seed);
-      // It has one encoding, and is read from buffers too.
+      // Also checks that the encoding is unique, and that decoding from a buffer works.
       WireFuzzTarget.message(bytes);
     }
     for (int seed = 0; seed < ROUNDS; seed++) {
@@ -42,7 +42,7 @@ final class WireCodecTest {
   }
 
   @Test
-  @DisplayName("a request is not accepted as a reply, nor a reply as a request")
+  @DisplayName("WireCodec does not decode a request as a reply, or a reply as a request")
   void expectedKind() throws Exception {
     for (int kind = 0; kind < RandomValues.MESSAGE_KINDS; kind++) {
       Message message = new RandomValues(kind).message(kind);
@@ -58,7 +58,8 @@ final class WireCodecTest {
   }
 
   @Test
-  @DisplayName("a message is read from the middle of a buffer that is a slice of an array")
+  @DisplayName(
+      "WireCodec decodes a message from the middle of a buffer that is a slice of an array")
   void slice() throws Exception {
     Message message = new ControlRequest.StatusRequest();
     ByteBuffer buffer = ByteBuffer.allocate(100).slice(3, 90);
@@ -68,7 +69,7 @@ final class WireCodecTest {
   }
 
   @Test
-  @DisplayName("the largest messages that the values allow fit into the bound")
+  @DisplayName("The largest possible messages fit into MAX_MESSAGE_BYTES")
   void largestMessagesFit() throws Exception {
     Configuration configuration = largestConfiguration();
     String name = "n".repeat(WireLimits.MAX_NAME_BYTES);
@@ -97,7 +98,7 @@ final class WireCodecTest {
   }
 
   @Test
-  @DisplayName("the largest record that the values allow fits into the bound")
+  @DisplayName("The largest possible vote record fits into MAX_RECORD_BYTES")
   void largestRecordFits() throws Exception {
     VoteRecord largest =
         new VoteRecord(

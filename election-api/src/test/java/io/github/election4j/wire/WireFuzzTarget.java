@@ -9,10 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * What holds of the codecs, whatever the bytes are: there is a value or a typed fault, and a value
- * is written as it was read. Given random bytes by {@link WireCodecHostileBytesTest}, and bytes
- * that reach ever more of the code by the fuzzer of the profile {@code fuzzing}, which looks for a
- * method of this name.
+ * Checks two properties of the codecs for arbitrary bytes: decoding either returns a value or
+ * throws a {@code WireFormatException}, and a decoded value is encoded as the same bytes. {@link
+ * WireCodecHostileBytesTest} supplies random bytes. The coverage-guided fuzzer of the profile
+ * {@code fuzzing} supplies further input, and finds {@code fuzzerTestOneInput} by its name.
  */
 public final class WireFuzzTarget {
 
@@ -21,7 +21,9 @@ public final class WireFuzzTarget {
 
   private WireFuzzTarget() {}
 
-  /** Checks it. */
+  /**
+   * Checks one input. Its first byte selects the codec, and whether a valid header is prepended.
+   */
   public static void fuzzerTestOneInput(byte[] input) {
     if (input.length == 0) {
       return;
@@ -35,7 +37,7 @@ public final class WireFuzzTarget {
     }
   }
 
-  /** A header that is read, so that nobody has to guess it. */
+  /** Returns a valid header, so that the fuzzer does not have to guess it. */
   private static byte[] messageHeader(byte choice) {
     byte[] header = CODEC.encode(new ControlRequest.ResetRequest());
     header[5] = (byte) ((choice & 0xff) >>> 2);
@@ -53,7 +55,7 @@ public final class WireFuzzTarget {
     elsewhere.put(bytes).position(2).limit(2 + bytes.length);
     try {
       Message message = CODEC.decode(bytes);
-      // A status has an early form besides, which is read and never written.
+      // A status reply also has an early format, which is decoded but never encoded.
       boolean status = message instanceof ControlReply.StatusReply;
       require(status || Arrays.equals(bytes, CODEC.encode(message)), bytes);
       require(message.equals(CODEC.decode(elsewhere)), bytes);

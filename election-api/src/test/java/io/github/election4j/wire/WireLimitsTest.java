@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-@DisplayName("Wire values out of bounds cannot be created")
+@DisplayName("The limits of values on the wire")
 final class WireLimitsTest {
 
   private static final Sender SENDER = new Sender("a", 1, 2);
@@ -29,7 +29,7 @@ final class WireLimitsTest {
   private static final long TOO_LONG = WireLimits.MAX_PROMISE_NANOS + 1;
 
   @Test
-  @DisplayName("a term below 0 or above the highest is refused in every message")
+  @DisplayName("Every message refuses a term below 0 or above MAX_TERM")
   void terms() {
     for (long term : new long[] {-1, Long.MIN_VALUE, TOO_HIGH_TERM, Long.MAX_VALUE}) {
       refused(() -> new RequestHeader(SENDER, term, 0));
@@ -46,7 +46,7 @@ final class WireLimitsTest {
   }
 
   @Test
-  @DisplayName("a promise below 0 or above an hour is refused in every message")
+  @DisplayName("Every message refuses a promise below 0 or above an hour")
   void promises() {
     ReplyHeader reply = new ReplyHeader(SENDER, 1, 1, Verdict.GRANTED, ReplyHeader.Hints.NONE);
     for (long nanos : new long[] {-1, TOO_LONG}) {
@@ -63,7 +63,8 @@ final class WireLimitsTest {
   }
 
   @Test
-  @DisplayName("an invalid name is refused in every message")
+  @DisplayName(
+      "Every message refuses an invalid member id, and the codec refuses an invalid group name")
   void names() {
     String[] none = {"", "n".repeat(129), "é", "🗳", "a b", "a\n", "-a", "a=b", "a\u001b[2J"};
     for (String name : none) {
@@ -81,7 +82,9 @@ final class WireLimitsTest {
   }
 
   @Test
-  @DisplayName("a text that is too long, or an address that is no plain line, is refused")
+  @DisplayName(
+      "A message refuses an overlong string, and an address with control characters or unpaired"
+          + " surrogates")
   void texts() {
     refused(() -> new OrderReply(Outcome.DONE, "t".repeat(4_097), Optional.empty()));
     // UTF-8 cannot encode half a surrogate pair.
@@ -108,7 +111,7 @@ final class WireLimitsTest {
   }
 
   @Test
-  @DisplayName("the length of a text is its number of bytes in UTF-8")
+  @DisplayName("WireLimits measures the length of a string in UTF-8 bytes")
   void countsUtf8() {
     for (String character : List.of("a", "\u007f", "\u0080", "\u07ff", "\u0800", "\uffff", "🗳")) {
       int bytes = character.getBytes(StandardCharsets.UTF_8).length;
@@ -118,7 +121,9 @@ final class WireLimitsTest {
   }
 
   @Test
-  @DisplayName("a number out of bounds, or that contradicts another, is refused and named")
+  @DisplayName(
+      "A wire value refuses a number that is out of bounds or contradicts another field, and"
+          + " states what is expected")
   void numbers() {
     refused(() -> new ConfigurationMember("a", "", WireLimits.MAX_PRIORITY + 1, true, 0));
     refused(() -> new Sender("a", -1, 0));

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 
-@DisplayName("The adapter keeps the contract of a transport, with the smallest limit")
+@DisplayName(
+    "The ByteTransport adapter, with the smallest message limit, meets the Transport contract")
 class ByteAdapterContractTest extends TransportContract {
 
   private final MapTransport transport = new MapTransport(ByteTransport.MIN_MESSAGE_BYTES);
@@ -39,7 +40,9 @@ class ByteAdapterContractTest extends TransportContract {
     return Set.of();
   }
 
-  /** The adapter's only threads are those of the calls, which {@code ByteAdapterTest} checks. */
+  /**
+   * The adapter starts threads only for calls, and {@code ByteAdapterTest} checks those threads.
+   */
   @Override
   protected Collection<String> liveThreads() {
     return List.of();

@@ -34,7 +34,7 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The adapter")
+@DisplayName("The ByteTransport adapter")
 class ByteAdapterTest {
 
   private static final Member PEER = Member.of("b", "there");
@@ -67,7 +67,9 @@ class ByteAdapterTest {
   }
 
   @Test
-  @DisplayName("serves an address until the last election at that address has closed")
+  @DisplayName(
+      "The ByteTransport adapter serves an address until the last election at that address has"
+          + " closed")
   void sharedAddress() throws IOException {
     Transport first = network.open(context("one"));
     Transport second = network.open(context("two"));
@@ -84,7 +86,9 @@ class ByteAdapterTest {
   }
 
   @Test
-  @DisplayName("names the address that cannot be served, and tries again at the next start")
+  @DisplayName(
+      "If an address cannot be served, the ByteTransport adapter reports the address, and tries"
+          + " again at the next start")
   void addressInUse() throws Exception {
     AutoCloseable other = network.serve("here", (request, caller) -> request);
 
@@ -96,7 +100,7 @@ class ByteAdapterTest {
   }
 
   @Test
-  @DisplayName("refuses a limit below 1,200 bytes")
+  @DisplayName("The ByteTransport adapter refuses a message limit below 1,200 bytes")
   void smallLimit() {
     MapTransport small = new MapTransport(ByteTransport.MIN_MESSAGE_BYTES - 1);
 
@@ -105,7 +109,9 @@ class ByteAdapterTest {
   }
 
   @Test
-  @DisplayName("ends a call that ignores its timeout, and interrupts its thread")
+  @DisplayName(
+      "If a ByteTransport ignores the timeout of a call, the adapter fails the call and interrupts"
+          + " its thread")
   void callThatHangs() throws Exception {
     Semaphore interrupts = new Semaphore(0);
     CompletableFuture<byte[]> never = new CompletableFuture<>();
@@ -130,7 +136,9 @@ class ByteAdapterTest {
   }
 
   @Test
-  @DisplayName("does not take an exception of the transport for a member without envelopes")
+  @DisplayName(
+      "An UnsupportedOperationException from a ByteTransport is not mistaken for a peer that lacks"
+          + " envelopes")
   void unsupportedOperation() throws IOException {
     Callable<byte[]> failing =
         () -> {
@@ -146,7 +154,8 @@ class ByteAdapterTest {
 
   @Test
   @DisplayName(
-      "calls on a platform thread if the engine does, because virtual threads may be starved")
+      "The ByteTransport adapter calls on a platform thread if the engine does, because virtual"
+          + " threads may be starved")
   void kindOfThread() throws IOException {
     Queue<Boolean> virtual = new ConcurrentLinkedQueue<>();
     Callable<byte[]> noReply =

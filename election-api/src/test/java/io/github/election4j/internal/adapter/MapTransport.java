@@ -15,7 +15,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Calls the handler at an address directly. Its network is a map, which names the transport. */
+/**
+ * A transport that looks up the handler of an address in a map, and calls it directly. Each map
+ * gets a unique transport name.
+ */
 record MapTransport(String name, Map<String, Handler> network, int maxMessageBytes)
     implements ByteTransport {
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The protocol of the adapter")
+@DisplayName("The protocol of the ByteTransport adapter")
 class RouterTest {
 
   private static final int LIMIT = ByteTransport.MIN_MESSAGE_BYTES;
@@ -79,7 +79,7 @@ class RouterTest {
   }
 
   @Test
-  @DisplayName("has the bytes that the manual documents")
+  @DisplayName("A request of the ByteTransport adapter has the bytes that the manual documents")
   void format() throws IOException {
     byte[] request = calls.newCall(Optional.of("a"), new ControlRequest.StatusRequest()).request();
 
@@ -89,7 +89,8 @@ class RouterTest {
   }
 
   @Test
-  @DisplayName("reports only what the transport has proved about a caller")
+  @DisplayName(
+      "The adapter's router passes on only what the transport has proved about a caller's identity")
   void callers() throws IOException {
     for (Caller caller :
         List.of(
@@ -112,7 +113,9 @@ class RouterTest {
   }
 
   @Test
-  @DisplayName("refuses a request for another member or another group, and says which")
+  @DisplayName(
+      "The adapter's router refuses a request for another member or group, and reports which of"
+          + " the two is wrong")
   void foreignRequests() throws IOException {
     Calls.Call<Envelope> toOtherMember = calls.newCall("z", ENVELOPE);
     Calls.Call<Envelope> toOtherGroup = new Calls("h", LIMIT, 1).newCall("a", ENVELOPE);
@@ -127,7 +130,7 @@ class RouterTest {
   }
 
   @Test
-  @DisplayName("refuses the reply to another call")
+  @DisplayName("The ByteTransport adapter refuses a reply that belongs to another call")
   void replyToAnotherCall() throws IOException {
     byte[] earlier = router.answer(calls.newCall("a", ENVELOPE).request(), UNPROVED).join();
     Calls.Call<Envelope> later = calls.newCall("a", ENVELOPE);
@@ -136,7 +139,9 @@ class RouterTest {
   }
 
   @Test
-  @DisplayName("executes a duplicated admin command once, and gives both copies its reply")
+  @DisplayName(
+      "The adapter's router executes a duplicated admin command once, and sends the same reply for"
+          + " each copy")
   void duplicatedCommand() throws IOException {
     Calls.Call<Reply> call = calls.newCall(Optional.empty(), new ControlRequest.ResignRequest());
     CompletableFuture<byte[]> original = router.answer(call.request(), UNPROVED);
@@ -150,7 +155,9 @@ class RouterTest {
   }
 
   @Test
-  @DisplayName("passes a duplicated heartbeat on once, because the member would refuse the copy")
+  @DisplayName(
+      "The adapter's router delivers a duplicated heartbeat only once, because the member would"
+          + " refuse the copy")
   void duplicatedHeartbeat() throws IOException {
     RequestHeader header = new RequestHeader(new Sender("b", 1, 11), 1, 1);
     Request heartbeat =
@@ -165,7 +172,8 @@ class RouterTest {
   }
 
   @Test
-  @DisplayName("replaces an oversized reply by a refusal that fits and gives the limit")
+  @DisplayName(
+      "The adapter's router replaces an oversized reply with a refusal that states the limit")
   void oversizedReply() throws IOException {
     Calls.Call<Reply> call = calls.newCall(Optional.empty(), new ControlRequest.ResignRequest());
     CompletableFuture<byte[]> reply = router.answer(call.request(), UNPROVED);
@@ -177,7 +185,8 @@ class RouterTest {
   }
 
   @Test
-  @DisplayName("does not answer a reply, an empty message or an oversized request")
+  @DisplayName(
+      "The adapter's router does not answer a reply, an empty message or an oversized request")
   void unanswered() throws IOException {
     byte[] reply = router.answer(calls.newCall("a", ENVELOPE).request(), UNPROVED).join();
     byte[] oversized =
@@ -190,7 +199,8 @@ class RouterTest {
 
   @Test
   @DisplayName(
-      "answers damaged requests within the limit, and refuses damaged replies with an IOException")
+      "The ByteTransport adapter answers damaged requests within the size limit, and refuses"
+          + " damaged replies with an IOException")
   void damagedBytes() throws IOException {
     Calls.Call<Envelope> call = calls.newCall("a", ENVELOPE);
     byte[] reply = router.answer(call.request(), UNPROVED).join();

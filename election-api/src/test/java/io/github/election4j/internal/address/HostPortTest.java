@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("An address")
+@DisplayName("HostPort")
 class HostPortTest {
 
   private static final int LITERALS = 20_000;
@@ -43,7 +43,7 @@ class HostPortTest {
     "[1::2::3]:7,            [1::2::3]:7",
     "[127.0.0.1]:7,          [127.0.0.1]:7"
   })
-  @DisplayName("has one canonical form")
+  @DisplayName("HostPort.canonical converts an address to one canonical spelling")
   void canonical(String address, String canonical) {
     assertEquals(canonical, HostPort.canonical(address));
   }
@@ -57,7 +57,7 @@ class HostPortTest {
     "[FE80::1%eth0]:7,    [FE80::1%eth0], 7,     fe80:0:0:0:0:0:0:1",
     "[::1]]:7,            [::1]],         7,     "
   })
-  @DisplayName("keeps the spelling of its parts")
+  @DisplayName("HostPort.parse keeps the spelling of the host and the port")
   void parts(String text, String host, String port, String ip) {
     HostPort address = HostPort.parse(text).orElseThrow();
 
@@ -68,13 +68,13 @@ class HostPortTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "web", "web:", ":7", "::1:7", "[::1]", "web:123456", "a b:7", "a:+7"})
-  @DisplayName("of another form is not parsed")
+  @DisplayName("HostPort.parse returns empty for a string that is not HOST:PORT")
   void otherForms(String text) {
     assertEquals(Optional.empty(), HostPort.parse(text));
   }
 
   @Test
-  @DisplayName("is read as by InetAddress, for well-formed and malformed IPv6 literals")
+  @DisplayName("HostPort parses well-formed and malformed IPv6 literals as InetAddress does")
   void likeInetAddress() {
     int wellFormed = 0;
     for (int i = 0; i < LITERALS; i++) {

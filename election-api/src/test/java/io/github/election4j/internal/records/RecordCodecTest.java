@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The format of records")
+@DisplayName("RecordCodec")
 class RecordCodecTest {
   private static final RecordMessage MESSAGE =
       new RecordMessage(
@@ -32,7 +32,7 @@ class RecordCodecTest {
           List.of(TestRecords.full("a", 7, 2), TestRecords.record("b")));
 
   @Test
-  @DisplayName("has the bytes that other releases read")
+  @DisplayName("RecordCodec encodes job records as the bytes that other releases read")
   void golden() throws IOException {
     Envelope envelope = RecordCodec.encode("a", 5, MESSAGE);
 
@@ -53,7 +53,7 @@ class RecordCodecTest {
   }
 
   @Test
-  @DisplayName("refuses a message that is cut short, or too long")
+  @DisplayName("RecordCodec refuses a message that is truncated or has extra bytes")
   void refusesWrongLength() {
     byte[] body = RecordCodec.encode("a", 5, MESSAGE).body();
     for (int length = 0; length <= body.length + 1; length++) {
@@ -66,7 +66,9 @@ class RecordCodecTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("refuses changed bytes, or reads records that a store can keep and send")
+  @DisplayName(
+      "RecordCodec either refuses a corrupted message, or decodes records that can be stored and"
+          + " sent again")
   void survivesChangedBytes() {
     Random random = new Random(1);
     int refused = 0;
@@ -87,7 +89,9 @@ class RecordCodecTest {
   }
 
   @Test
-  @DisplayName("refuses a record of a later term than its message, which no leader could replace")
+  @DisplayName(
+      "RecordCodec refuses a record with a higher term than its message, because no leader could"
+          + " replace that record")
   void refusesLaterTerm() {
     Envelope envelope =
         RecordCodec.encode(
@@ -102,7 +106,8 @@ class RecordCodecTest {
   }
 
   @Test
-  @DisplayName("reports a kind of a later release as unsupported")
+  @DisplayName(
+      "RecordCodec reports an unknown kind of message, as from a later release, as unsupported")
   void unknownKind() {
     assertThrows(
         UnsupportedOperationException.class,

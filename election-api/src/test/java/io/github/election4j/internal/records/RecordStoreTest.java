@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The store of records")
+@DisplayName("RecordStore")
 class RecordStoreTest {
   private final RecordStore store = new RecordStore("own"::equals, RecordCodec.MAX_RECORDS_BYTES);
 
@@ -32,7 +32,7 @@ class RecordStoreTest {
   }
 
   @Test
-  @DisplayName("merges to the same records in any order, and with any repetitions")
+  @DisplayName("Merging job records gives the same result in any order, and with duplicates")
   void merges() {
     Random random = new Random(1);
     for (int round = 0; round < 200; round++) {
@@ -54,7 +54,9 @@ class RecordStoreTest {
   }
 
   @Test
-  @DisplayName("asks for a write within a minute for a poller, and within a second for other jobs")
+  @DisplayName(
+      "A job record is saved within a second, or within a minute for a frequent job without"
+          + " atLeastOnceWithin")
   void saves() {
     List<Duration> intervals = new ArrayList<>();
     store.restore(
@@ -86,7 +88,7 @@ class RecordStoreTest {
   }
 
   @Test
-  @DisplayName("lets a later term prevail over any number of writes in an earlier one")
+  @DisplayName("A job record of a higher term wins over any number of writes in a lower term")
   void laterTermPrevails() {
     store.merge(TestRecords.full("job", 2, 1));
     store.merge(TestRecords.full("job", 1, 99));
@@ -95,7 +97,9 @@ class RecordStoreTest {
   }
 
   @Test
-  @DisplayName("stays below its limit, and evicts the oldest records of other members' jobs")
+  @DisplayName(
+      "The record store stays below its size limit by evicting the oldest records of other"
+          + " members' jobs")
   void isBounded() {
     store.write(TestRecords.record("own"), 1);
     for (int job = 0; job < 50_000; job++) {
@@ -108,7 +112,9 @@ class RecordStoreTest {
   }
 
   @Test
-  @DisplayName("evicts closed jobs before older jobs that still have a tick or a run")
+  @DisplayName(
+      "The record store evicts closed jobs before older jobs that still have a next tick or an"
+          + " unfinished run")
   void evictsClosedFirst() {
     store.write(TestRecords.record("daily"), 1);
     JobRecord.Start last = new JobRecord.Start(Instant.EPOCH, Instant.EPOCH, "a", 1, false);
@@ -122,7 +128,9 @@ class RecordStoreTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("holds 10,000 jobs with the longest texts, and sends them in bounded messages")
+  @DisplayName(
+      "The record store holds 10,000 jobs with the longest names and schedules, and sends them in"
+          + " messages of bounded size")
   void holdsAllJobs() throws IOException {
     for (int job = 0; job < 10_000; job++) {
       String name = "€".repeat(JobRecord.MAX_NAME_LENGTH - 5) + job;
@@ -144,7 +152,9 @@ class RecordStoreTest {
   }
 
   @Test
-  @DisplayName("forgets a job of other members a day after its missed tick")
+  @DisplayName(
+      "The record store removes the record of another member's job a day after the job's missed"
+          + " tick")
   void expires() {
     store.write(TestRecords.record("own"), 1);
     store.write(TestRecords.record("gone"), 1);
@@ -157,7 +167,9 @@ class RecordStoreTest {
   }
 
   @Test
-  @DisplayName("drops a record of a higher term than the leader's, which no write could replace")
+  @DisplayName(
+      "The record store drops a record with a higher term than the leader's, because no write"
+          + " could replace that record")
   void dropsHigherTerm() {
     store.write(TestRecords.record("own"), 9);
 

@@ -24,8 +24,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The rules that random runs of the job simulation reach rarely. Calls are delivered by hand. */
-@DisplayName("The replication of records")
+/**
+ * Tests the rules that random runs of the job simulation rarely reach. Each test delivers the calls
+ * between members itself.
+ */
+@DisplayName("The replication of job records")
 class ReplicationTest {
   private static final long SECOND = 1_000_000_000;
   private static final ReadResult CERTAIN = new ReadResult.Certain();
@@ -90,7 +93,7 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("sends nothing without a job, and nothing while no record changes")
+  @DisplayName("A leader sends no job records while it has no job, or while no record changes")
   void isSilent() {
     term = 1;
     leader = "a";
@@ -104,7 +107,8 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("puts the records that are written together into one message for each voter")
+  @DisplayName(
+      "A leader sends the job records that are written together in one message to each voter")
   void batches() {
     RecordLeader a = lead("a");
 
@@ -119,7 +123,9 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("sends a backlog in small messages, and reports progress only when one is confirmed")
+  @DisplayName(
+      "A leader sends a backlog of job records in small messages, and reports progress only when a"
+          + " message is confirmed")
   void backlog() {
     RecordLeader a = lead("a");
     IntStream.range(0, 1_000).forEach(job -> a.write(TestRecords.record("job" + job), true));
@@ -140,7 +146,8 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("confirms nothing to an earlier leader after it has answered a read")
+  @DisplayName(
+      "A voter that has answered a new leader's read confirms no job record to the previous leader")
   void refusesEarlierLeader() {
     RecordLeader a = lead("a");
     long position = a.write(TestRecords.record("job"), true);
@@ -158,7 +165,9 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("gives a restarted voter all records, and then relies on it")
+  @DisplayName(
+      "A leader sends all job records to a restarted voter, which then counts in the next leader's"
+          + " read")
   void backfills() {
     lead("a").write(TestRecords.record("job"), true);
     settle();
@@ -171,7 +180,9 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("is in doubt if a voter has restarted, and the voter that may know more is silent")
+  @DisplayName(
+      "A new leader is in doubt about the job records if one voter has restarted and another is"
+          + " unreachable")
   void doubts() {
     lead("a");
     start("a");
@@ -181,7 +192,9 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("is in doubt about old records if a majority has restarted, and not if all have")
+  @DisplayName(
+      "A new leader is in doubt about the job records if a majority has restarted, but not if all"
+          + " members have restarted")
   void majorityRestarted() {
     lead("a").write(TestRecords.record("job"), true);
     settle();
@@ -193,7 +206,7 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("reads a member without a vote, which does not make the leader certain")
+  @DisplayName("A restarted leader reads the job records of an observer, but remains in doubt")
   void readsObserver() {
     configuration = withObserver(0);
     lead("a").write(TestRecords.record("job"), true);
@@ -214,7 +227,7 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("does not rely on what a member remembers from another cluster")
+  @DisplayName("A new leader does not rely on job records that it received in another cluster")
   void otherCluster() {
     configuration = withObserver(7);
     lead("a");
@@ -226,7 +239,7 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("is in doubt without any record, if a member has not answered")
+  @DisplayName("A new leader that finds no job record is in doubt if a member has not answered")
   void silentMember() {
     unreachable.add("c");
 
@@ -234,7 +247,9 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("is in doubt without any record, if its predecessor was removed before it answered")
+  @DisplayName(
+      "A new leader that finds no job record is in doubt if its predecessor was removed before"
+          + " answering")
   void removedSilentPredecessor() {
     configuration = TestRecords.voters(1, "a", "b");
     elect("a");
@@ -245,7 +260,9 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("is in doubt about the records that it had at its start, if the voters keep none")
+  @DisplayName(
+      "A new leader is in doubt about its saved job records if the other voters do not support"
+          + " records")
   void savedRecordsBesideLegacyVoters() {
     stores.get("a").write(TestRecords.record("job"), term);
     elect("a");
@@ -256,7 +273,7 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("ignores records that arrive after its read has ended")
+  @DisplayName("A new leader ignores job records that arrive after its read has ended")
   void lateAnswer() {
     lead("a");
     stores.get("c").write(TestRecords.record("job"), term);
@@ -271,7 +288,9 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("does not rely on a voter that has missed two changes of the members")
+  @DisplayName(
+      "A new leader does not rely on the job records of a voter that has missed two membership"
+          + " changes")
   void distantConfiguration() {
     lead("a");
     unreachable.add("c");
@@ -288,7 +307,9 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("reads a predecessor that is removed while its answer is under way")
+  @DisplayName(
+      "A new leader still reads the job records of a predecessor that is removed while its reply"
+          + " is in flight")
   void readsRemovedPredecessor() {
     configuration = TestRecords.voters(1, "a");
     lead("a").write(TestRecords.record("job"), true);
@@ -307,7 +328,8 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("lets a successor rely on the last records of a leader that has gone")
+  @DisplayName(
+      "A new leader relies on the final job records that its predecessor sent before leaving")
   void reliesOnFlush() {
     configuration = TestRecords.voters(1, "a", "b");
     RecordLeader a = lead("a");
@@ -323,7 +345,9 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("calls the voters once more before a hand-over, and then gives up")
+  @DisplayName(
+      "Before a hand-over, a leader tries once more to send its job records to unreachable voters,"
+          + " and then gives up")
   void flushes() {
     RecordLeader a = lead("a");
     unreachable.addAll(List.of("b", "c"));

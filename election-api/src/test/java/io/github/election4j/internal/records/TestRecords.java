@@ -27,7 +27,7 @@ public final class TestRecords {
     return JobRecord.of(name, "every PT1S", Instant.EPOCH, Optional.of(Instant.ofEpochSecond(1)));
   }
 
-  /** A record with all optional parts, whose content follows from its name and version. */
+  /** Returns a record with all optional parts. Its content depends only on the arguments. */
   static JobRecord full(String name, long term, long sequence) {
     Instant time = Instant.ofEpochSecond(term, sequence);
     return record(name)

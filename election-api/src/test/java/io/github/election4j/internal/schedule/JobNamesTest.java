@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("A new scheduled job")
+@DisplayName("JobNames")
 class JobNamesTest {
 
   private static final Now START = new Now(0, Instant.EPOCH);
@@ -57,7 +57,9 @@ class JobNamesTest {
 
   @ParameterizedTest
   @MethodSource("invalid")
-  @DisplayName("is refused by its name if its schedule is invalid, and the name stays free")
+  @DisplayName(
+      "A job with an invalid schedule is refused with a message that contains its name, and the"
+          + " name stays free")
   void invalidSchedule(Schedule schedule) {
     String message = refusal("report", schedule);
 
@@ -66,7 +68,7 @@ class JobNamesTest {
   }
 
   @Test
-  @DisplayName("is refused while another job has its name")
+  @DisplayName("A job is refused while another job has the same name")
   void repeatedName() {
     names.add("report", VALID, START, run -> false);
     assertEquals(
@@ -80,7 +82,7 @@ class JobNamesTest {
   }
 
   @Test
-  @DisplayName("is refused with a short message if its name is blank or too long")
+  @DisplayName("A job with a blank or overlong name is refused with a short message")
   void invalidName() {
     assertTrue(refusal(" ", VALID).contains("not blank"));
     String message = refusal("a\n".repeat(1_000_000), VALID);
@@ -88,7 +90,7 @@ class JobNamesTest {
   }
 
   @Test
-  @DisplayName("is refused beyond the limit of jobs")
+  @DisplayName("A job is refused if 10,000 jobs are already scheduled")
   void tooMany() {
     for (int job = 0; job < 10_000; job++) {
       names.add("job-" + job, VALID, START, run -> false);
@@ -97,8 +99,7 @@ class JobNamesTest {
   }
 
   @Test
-  @DisplayName(
-      "lists a job that no leader has recorded as overdue, unless the leader keeps no records")
+  @DisplayName("A job without a record is listed as overdue, unless the leader keeps no records")
   void unrecorded() {
     JobNames own = new JobNames(RecordCodec.MAX_RECORDS_BYTES, Instant.MIN, logged::add);
     RecordStore store = new RecordStore(own::contains, RecordCodec.MAX_RECORDS_BYTES);

@@ -38,10 +38,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The timetable of a sole voter, whose records outlast its leaderships. Times are milliseconds. The
- * timetable is polled only when it asks for it, or after an event.
+ * Tests the timetable of a sole voter, whose records survive from one leadership to the next. Times
+ * are in milliseconds. The tests poll the timetable only after the delay that it returned, or after
+ * an event.
  */
-@DisplayName("The timetable")
+@DisplayName("Timetable")
 class TimetableTest {
   private static final long MILLI = 1_000_000;
   private static final long YEAR = Duration.ofDays(365).toMillis();
@@ -144,7 +145,10 @@ class TimetableTest {
     leadSince(time);
   }
 
-  /** Begins a leadership whose read has taken from {@code gained} until now. */
+  /**
+   * Begins a leadership that was gained at the time {@code gained}, and whose read of the records
+   * ends now.
+   */
   private void leadSince(long gained) {
     timetable.lead(++term, nanos(gained), now());
     read();
@@ -158,7 +162,7 @@ class TimetableTest {
     pollAt = time;
   }
 
-  /** Continues as another process that has the records, but neither the jobs nor the runs. */
+  /** Simulates a new process, which has the records but neither the jobs nor the runs. */
   private void crash() {
     ends.clear();
     timetable = newTimetable();
@@ -207,7 +211,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("starts a thousand jobs at their ticks")
+  @DisplayName("The timetable starts each of 1,000 jobs at its tick")
   void manyJobs() {
     IntStream.range(0, 1_000).forEach(job -> add("job-" + job, every(1_000 + job), 5));
     lead();
@@ -218,7 +222,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("catches up nothing from before the registration, or that it has run itself")
+  @DisplayName(
+      "A leader does not catch up a tick from before the job's registration, or a tick that it has"
+          + " already run")
   void catchesUpNothingElse() {
     passTo(1_100);
     add("job", every(1_000), 5);
@@ -232,7 +238,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("begins each leadership with a run of a fixed delay, but not in its initial delay")
+  @DisplayName(
+      "A job with a fixed delay runs at the start of each leadership, unless its initial delay has"
+          + " not yet passed")
   void fixedDelay() {
     add("poller", delayed(1_000), 100);
     add("later", delayed(60_000).withInitialDelay(Duration.ofMillis(700)), 100);
@@ -251,7 +259,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("lets a tick that is due wait for the call under way, and refuses further calls")
+  @DisplayName(
+      "A due tick waits for a manual run of its job to end, and further manual runs are refused"
+          + " meanwhile")
   void tickWinsAgainstCalls() {
     add("job", every(1_000), 5);
     lead();
@@ -271,7 +281,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("merges the ticks during a run into one run after it")
+  @DisplayName("The ticks that pass while a job runs are merged into one later run")
   void neverOverlaps() {
     add("slow", every(1_000), 2_500);
     lead();
@@ -282,7 +292,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("runs once when the clock is set ahead by a year, and goes on when it is corrected")
+  @DisplayName(
+      "When the clock jumps a year ahead, a job does not run the skipped ticks, and it continues"
+          + " when the clock is corrected")
   void clockSetAhead() {
     AtomicInteger calls = new AtomicInteger();
     add("job", seconds(calls), 5);
@@ -298,7 +310,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("hands over at once if nothing runs and no tick is close")
+  @DisplayName("A leader hands over immediately if no job is running and no tick is near")
   void handsOverAtOnce() {
     add("job", every(2_000), 5);
     add("poller", delayed(0), 10);
@@ -311,7 +323,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("hands over at once without any job or record")
+  @DisplayName("A leader without jobs or job records hands over immediately")
   void handsOverWithoutJobs() {
     lead();
     handOver();
@@ -321,7 +333,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("calls a function that fails again after a doubling delay, and continues other jobs")
+  @DisplayName(
+      "A failing schedule function is retried after a delay that doubles each time, and other jobs"
+          + " continue")
   void brokenFunction() {
     add(
         "broken",
@@ -343,7 +357,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("reports a run as stuck after 20 s, its period, and five times its earlier runs")
+  @DisplayName(
+      "A run is reported as stuck when it exceeds 20 s, its job's period, and five times the"
+          + " duration of earlier runs")
   void stuck() {
     add("quick", every(1_000), 5);
     add("slow", delayed(1_000), 9_000);
@@ -362,7 +378,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("starts a job that is registered again as soon as the run of the old one has ended")
+  @DisplayName(
+      "A job that is registered again starts as soon as the run of its previous registration has"
+          + " ended")
   void registeredAgain() {
     add("poller", delayed(60_000), 100);
     lead();
@@ -376,7 +394,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("does not look at idle jobs when it starts a poller")
+  @DisplayName("Starting a job with a fixed delay does not evaluate the schedules of idle jobs")
   void idleJobsCostNothing() {
     AtomicInteger calls = new AtomicInteger();
     add("idle", seconds(calls), 5);
@@ -392,7 +410,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("runs the latest missed tick, even from before its own start and a slow read")
+  @DisplayName(
+      "A new leader runs the latest missed tick, even if the tick preceded its own start and"
+          + " reading the records was slow")
   void catchesUp() {
     add("job", every(1_000), 5);
     lead();
@@ -410,7 +430,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("runs no tick of a changed schedule from before its deployment")
+  @DisplayName(
+      "After a job's schedule has changed, a leader runs no tick from before the new schedule was"
+          + " registered")
   void changedSchedule() {
     add("job", every(10_000), 5);
     lead();
@@ -428,7 +450,8 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("reports a read that does not end, and hands over without it")
+  @DisplayName(
+      "If reading the job records never ends, the leader reports a stall and can still hand over")
   void stalledRead() {
     add("job", every(1_000), 5);
     add("poller", delayed(1_000), 5);
@@ -448,7 +471,8 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("treats a job whose registration was closed as a new one")
+  @DisplayName(
+      "A job that is registered again after its registration was closed is treated as a new job")
   void closedAndRegistered() {
     Schedule repeated = every(10_000).atLeastOnceWithin(Duration.ofSeconds(5));
     time = 6_000;
@@ -468,7 +492,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("says why it runs a tick from before the registration")
+  @DisplayName(
+      "A leader logs the reason when atLeastOnceWithin makes it run a tick from before the job's"
+          + " registration")
   void tickWithoutRecord() {
     time = 12_000;
     add("plain", every(10_000), 5);
@@ -485,7 +511,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("runs only the latest tick of a job that is registered long after the gain")
+  @DisplayName("If a job is registered long after the leadership began, only its latest tick runs")
   void registeredLate() {
     time = 8_300;
     add("job", every(4_000).atLeastOnceWithin(Duration.ofHours(1)), 5);
@@ -497,7 +523,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("passes its doubt on to a later leader, even about a job that it lacks")
+  @DisplayName(
+      "A leader that is in doubt about the records passes the doubt on to later leaders, even for"
+          + " a job that it does not have")
   void doubtAboutOtherJob() {
     add("other", every(1_000), 5);
     lead();
@@ -521,7 +549,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("runs a tick in doubt for atLeastOnceWithin, even if the job is registered late")
+  @DisplayName(
+      "With atLeastOnceWithin, a leader runs a tick that is in doubt, even if the job is"
+          + " registered late")
   void doubtAboutLateJob() {
     Schedule schedule = every(10_000).atLeastOnceWithin(Duration.ofSeconds(9));
     time = 9_500;
@@ -541,7 +571,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("runs no tick from a time at which the job was switched off")
+  @DisplayName(
+      "A leader does not catch up a tick that passed under a leader without the job, except for"
+          + " atLeastOnceWithin")
   void switchedOff() {
     Schedule repeated = every(10_000).atLeastOnceWithin(Duration.ofSeconds(5));
     time = 6_000;
@@ -565,7 +597,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("runs a missed tick of a job that is registered within five seconds of the gain")
+  @DisplayName(
+      "A new leader runs a missed tick if the job is registered within five seconds of the start"
+          + " of its leadership")
   void registeredSoonAfterGain() {
     add("job", every(10_000), 5);
     lead();
@@ -581,7 +615,8 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("warns once, as a follower, of a job that is overdue because the leader lacks it")
+  @DisplayName(
+      "A follower warns once about a job that is overdue because the leader does not have the job")
   void leaderLacksJob() {
     add("job", every(3_000), 5);
     Members led = new Members("a", 1, Optional.of("b"), TestRecords.voters(1, "a", "b"));
@@ -601,7 +636,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("warns with both next ticks if its schedule makes a past tick due")
+  @DisplayName(
+      "If a changed schedule makes a past tick due, the leader logs a warning with the old and the"
+          + " new next tick")
   void otherZone() {
     LocalTime daily = LocalTime.of(0, 0, 1);
     add("job", Schedule.daily(daily, ZoneOffset.UTC), 5);
@@ -623,7 +660,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("replaces no record that may be out of date, until it also records its doubt")
+  @DisplayName(
+      "A leader does not overwrite a possibly outdated job record before it records that it is in"
+          + " doubt")
   void doubtWithoutLeadership() {
     add("job", every(1_000), 800);
     lead();
@@ -646,7 +685,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("keeps a poller listed after a crash in its run, under a leader that lacks the job")
+  @DisplayName(
+      "A job with a fixed delay stays listed after a crash during its run, even if the new leader"
+          + " does not have the job")
   void pollerOfAnotherVersion() {
     time = 1_000;
     add("poller", delayed(100), 500);
@@ -665,7 +706,8 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("warns once of an unfinished run, and does not repeat it")
+  @DisplayName(
+      "A new leader warns once about its predecessor's unfinished run, and does not repeat the run")
   void unfinished() {
     add("report", every(10_000), 5_000);
     lead();
@@ -688,7 +730,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("does not take another leader's crashed run for its own that still continues")
+  @DisplayName(
+      "A leader does not mistake another leader's crashed run for its own run that is still in"
+          + " progress")
   void crashBesideOwnRun() {
     add("job", every(1_000), 60_000);
     lead();
@@ -705,7 +749,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("repeats a tick after any number of interrupts, but gives up after three crashes")
+  @DisplayName(
+      "With atLeastOnceWithin, a tick is repeated after any number of interrupts, but not after"
+          + " three crashes")
   void atLeastOnce() {
     Schedule schedule = every(60_000).atLeastOnceWithin(Duration.ofSeconds(30));
     time = 60_001;
@@ -728,7 +774,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("repeats no tick of its own after the clock is set back, however far")
+  @DisplayName("A leader does not repeat ticks that it has already run when its clock is set back")
   void clockSetBack() {
     add("job", every(20_000), 5);
     lead();
@@ -741,7 +787,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("continues at once after a leader whose clock was a year ahead")
+  @DisplayName("A job continues immediately after a leader whose clock was a year ahead")
   void recordFromWrongClock() {
     wallOffset = YEAR;
     add("job", every(1_000), 5);
@@ -759,7 +805,8 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("does not wait for an unfinished tick of a leader whose clock was a year ahead")
+  @DisplayName(
+      "A new leader does not wait for the unfinished tick of a leader whose clock was a year ahead")
   void openTickFromWrongClock() {
     Schedule schedule = every(1_000).atLeastOnceWithin(Duration.ofMillis(100));
     wallOffset = YEAR;
@@ -777,7 +824,8 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("starts only jobs that are known to be short while a hand-over waits for a run")
+  @DisplayName(
+      "While a hand-over waits for a run, the leader starts only jobs that are known to be short")
   void continuesInAHandOver() {
     add("report", every(20_000), 9_000);
     add("cleanup", every(2_000), 50);
@@ -798,7 +846,8 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("lets neither busy pollers nor busy ticks prolong a hand-over")
+  @DisplayName(
+      "Jobs that run continuously, with a fixed delay or with ticks, do not prolong a hand-over")
   void busyJobs() {
     add("first", delayed(0), 100);
     add("second", delayed(0), 130);
@@ -813,7 +862,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("continues short jobs for as long as a task delays the hand-over")
+  @DisplayName("Short jobs keep running for as long as a task delays the hand-over")
   void waitsForTasks() {
     add("job", every(1_000), 5);
     lead();

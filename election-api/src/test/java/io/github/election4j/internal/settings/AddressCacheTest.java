@@ -13,10 +13,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("The JVM's cache of addresses")
+@DisplayName("AddressCache")
 class AddressCacheTest {
 
-  /** An empty column is a property that is not set, and -1 in a result stands for no end. */
+  /** An empty column means that the property is not set, and a result of -1 means no limit. */
   @ParameterizedTest
   @CsvSource({
     "    ,     ,    ,    , 30, 30",
@@ -33,7 +33,9 @@ class AddressCacheTest {
     "1   , -1  ,    ,    , 1, -1",
     "2147483647, , 2147483647, , 4294967294, 4294967294"
   })
-  @DisplayName("is stated as the JDK reads it, and may be as long as any property or the default")
+  @DisplayName(
+      "AddressCache computes the DNS cache time as the JDK does, and the longest time if"
+          + " properties were set too late")
   void ages(
       String ttl, String systemTtl, String stale, String systemStale, long stated, long longest) {
     Map<String, String> security = new HashMap<>();

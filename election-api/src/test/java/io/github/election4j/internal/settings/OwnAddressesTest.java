@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("The addresses that a replica may take")
+@DisplayName("OwnAddresses")
 class OwnAddressesTest {
 
   private static final Member LOCAL = ReplicaList.memberAt("127.0.0.1:11");
@@ -25,7 +25,9 @@ class OwnAddressesTest {
   private static final Member REMOTE = ReplicaList.memberAt("203.0.113.1:11");
 
   @Test
-  @DisplayName("are those of this machine, and on loopback only for a replica that is there")
+  @DisplayName(
+      "A replica may move only to an address of its machine, and to a loopback address only if it"
+          + " already uses loopback")
   void alternatives() {
     assertEquals(
         List.of(OTHER_PORT), OwnAddresses.alternatives(LOCAL, List.of(REMOTE, OTHER_PORT)));
@@ -40,7 +42,9 @@ class OwnAddressesTest {
     "203.0.113.1 203.0.113.2,                        true",
     "203.0.113.1 2001:db8::1,                        true"
   })
-  @DisplayName("count as several only without those on loopback and the link-local ones")
+  @DisplayName(
+      "Loopback and link-local addresses are ignored when deciding whether a machine has several"
+          + " addresses")
   void several(String literals, boolean expected) throws UnknownHostException {
     List<InetAddress> addresses = new ArrayList<>();
     for (String literal : literals.split(" ", -1)) {
@@ -51,7 +55,8 @@ class OwnAddressesTest {
   }
 
   @Test
-  @DisplayName("begin with the one that another election of the process has taken")
+  @DisplayName(
+      "A replica first tries the address that another election of its process has already bound")
   void boundFirst() {
     OwnAddresses.onBound(OTHER_PORT);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A text with the ids of replicas")
+@DisplayName("ReplicaIds")
 class ReplicaIdsTest {
 
   @ParameterizedTest
@@ -25,7 +25,8 @@ class ReplicaIdsTest {
         "[::ffff:10.0.0.1]:7400",
         "10.0.0.1:7400"
       })
-  @DisplayName("shows each by its address")
+  @DisplayName(
+      "ReplicaIds.asAddresses replaces each replica id in a message with the replica's address")
   void showsAddresses(String address) {
     String text = "member=%1$s follows '%1$s'. Voters: %1$s,%1$s.";
 
@@ -35,7 +36,7 @@ class ReplicaIdsTest {
   }
 
   @Test
-  @DisplayName("keeps an id that only looks like one of them")
+  @DisplayName("ReplicaIds.asAddresses keeps an id that only resembles a replica id")
   void keepsOtherIds() {
     assertEquals("fd09::11-:7400-00000000", ReplicaIds.asAddresses("fd09::11-:7400-00000000"));
   }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The rules for a list of replicas")
+@DisplayName("ReplicaListRules")
 class ReplicaListRulesTest {
 
   private final Map<String, List<InetAddress>> names = new ConcurrentHashMap<>();
@@ -37,7 +37,7 @@ class ReplicaListRulesTest {
 
   /**
    * The rules wait in real time until a lookup is two seconds old, and a stall of the machine can
-   * take that long. This clock goes back a minute at each reading, which extends the wait.
+   * last that long. This clock goes back a minute at each reading, so that the rules wait longer.
    */
   private HostLookups lookups =
       new HostLookups(this::resolve, () -> now.addAndGet(-Await.TIMEOUT.toNanos()));
@@ -80,7 +80,9 @@ class ReplicaListRulesTest {
     "report, report.example",
     "report.example., report"
   })
-  @DisplayName("refuse the machine's host name in any spelling, also on loopback")
+  @DisplayName(
+      "A replica list that is only the machine's host name is refused in any spelling, even on"
+          + " loopback")
   void ownHostName(String name, String ofMachine) {
     hostName = ofMachine;
 
@@ -95,7 +97,8 @@ class ReplicaListRulesTest {
     "report, ''",
     "localhost, localhost"
   })
-  @DisplayName("accept a name that only resembles the host name, and localhost")
+  @DisplayName(
+      "A replica list may be localhost, or a name that only resembles the machine's host name")
   void otherName(String name, String ofMachine) {
     hostName = ofMachine;
 
@@ -103,7 +106,9 @@ class ReplicaListRulesTest {
   }
 
   @Test
-  @DisplayName("refuse a single loopback address, unless the user has chosen loopback")
+  @DisplayName(
+      "A replica list whose name resolves to a single loopback address is refused, unless the user"
+          + " has chosen loopback")
   void singleLoopback() {
     publish("proxy", "127.255.0.1", "2001:db8::1");
     publish("several", "127.0.0.1", "127.0.0.2");
@@ -116,7 +121,9 @@ class ReplicaListRulesTest {
   }
 
   @Test
-  @DisplayName("refuse a name that resolves to a single loopback address only after the start")
+  @DisplayName(
+      "A replica list is refused if its name begins to resolve to a single loopback address after"
+          + " the start")
   void laterLoopback() {
     ReplicaListRules rules = rules("proxy:1");
 
@@ -127,7 +134,7 @@ class ReplicaListRulesTest {
   }
 
   @Test
-  @DisplayName("refuse a name with several addresses in a fixed list")
+  @DisplayName("A fixed replica list is refused if one of its names has several addresses")
   void severalAddresses() {
     publish("east", "192.0.2.1", "192.0.2.2");
     publish("six", "2001:db8::1", "2001:db8::2");
@@ -140,7 +147,8 @@ class ReplicaListRulesTest {
   }
 
   @Test
-  @DisplayName("refuse a fixed list for as long as a name has a second address")
+  @DisplayName(
+      "A fixed replica list is refused only for as long as one of its names has a second address")
   void laterSecondAddress() {
     lookups = new HostLookups(this::resolve, now::get);
     publish("east", "192.0.2.1");
@@ -154,14 +162,19 @@ class ReplicaListRulesTest {
     Await.until("it is accepted", () -> faultASecondLater(rules).isEmpty());
   }
 
-  /** Each poll advances the clock, because a lookup that was still running has the old answer. */
+  /**
+   * Each poll advances the clock, because a lookup that was already running returns the old
+   * addresses.
+   */
   private Optional<String> faultASecondLater(ReplicaListRules rules) {
     now.addAndGet(Duration.ofSeconds(1).toNanos());
     return rules.laterFault(List.of(), false);
   }
 
   @Test
-  @DisplayName("neither refuse a fixed list nor repeat a lookup while the name service hangs")
+  @DisplayName(
+      "While the name service hangs, a fixed replica list is accepted and the lookup is not"
+          + " repeated")
   void hangingNameService() {
     CompletableFuture<List<InetAddress>> answer = new CompletableFuture<>();
     AtomicInteger queries = new AtomicInteger();
@@ -195,7 +208,7 @@ class ReplicaListRulesTest {
         "app1:1,192.0.2.1:1",
         "app1:1,app1.example:1"
       })
-  @DisplayName("refuse two spellings of one address")
+  @DisplayName("A replica list with two spellings of one address is refused")
   void twoSpellings(String list) {
     publish("app1", "192.0.2.1");
     publish("app1.example", "192.0.2.1");
@@ -206,7 +219,9 @@ class ReplicaListRulesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"localhost:1,127.0.0.1:2", "app1:1,app1.example:1", "app1:1,moved:1", "a,b"})
-  @DisplayName("accept other ports and machines, and a stale address of another name")
+  @DisplayName(
+      "A replica list may contain different ports or machines, and unrelated names that resolve to"
+          + " the same address")
   void differentAddresses(String list) {
     publish("app1", "192.0.2.1");
     publish("moved", "192.0.2.1");
@@ -216,7 +231,9 @@ class ReplicaListRulesTest {
   }
 
   @Test
-  @DisplayName("make the lookup of a checked list fail with their fault")
+  @DisplayName(
+      "If the check of a replica list finds an error, members() throws an exception with that"
+          + " error")
   void checkedList() {
     ReplicaList list = ReplicaList.parse("b:1,a:1");
     ReplicaList wrong = list.checkedBy(listed -> Optional.of("wrong")).withStaleness(Duration.ZERO);
@@ -226,7 +243,7 @@ class ReplicaListRulesTest {
   }
 
   @Test
-  @DisplayName("name the hosts that cannot be resolved")
+  @DisplayName("unresolvedNames returns each host of a replica list that cannot be resolved")
   void unresolved() {
     publish("app1", "192.0.2.1");
 
