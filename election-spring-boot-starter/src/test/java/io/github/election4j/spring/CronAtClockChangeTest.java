@@ -36,7 +36,7 @@ import org.springframework.scheduling.support.CronExpression;
  * Compares Spring's cron parser inside a {@link Schedule} with a model that knows no parser: it
  * lists the local times of each day, and asks {@code java.time} for their instants.
  */
-@DisplayName("A cron schedule, when the clocks change,")
+@DisplayName("Cron schedules at changes of daylight saving time")
 class CronAtClockChangeTest {
   private static final Instant FROM = Instant.parse("2027-01-01T00:00:00Z");
   private static final Instant UNTIL = Instant.parse("2029-01-01T00:00:00Z");
@@ -89,7 +89,9 @@ class CronAtClockChangeTest {
 
   @ParameterizedTest
   @CsvSource({"30, 2", "0, *"})
-  @DisplayName("runs each time of day once, and hourly ticks throughout, in all zones")
+  @DisplayName(
+      "When the clocks change, a cron schedule runs each time of day once and continues hourly"
+          + " ticks, in all time zones")
   void agreesWithModel(String minutes, String hours) {
     assertAgreesWithModel(minutes, hours);
   }
@@ -109,7 +111,9 @@ class CronAtClockChangeTest {
         "5,20|*",
         "0,15,30,45|*"
       })
-  @DisplayName("agrees with the model at other times of day, and with several ticks in an hour")
+  @DisplayName(
+      "When the clocks change, a cron schedule matches the reference model for further times of"
+          + " day and several ticks per hour")
   void agreesAtOtherTimes(String minutes, String hours) {
     assertAgreesWithModel(minutes, hours);
   }
@@ -136,7 +140,8 @@ class CronAtClockChangeTest {
   }
 
   @Test
-  @DisplayName("finds a skipped time that is several changes away")
+  @DisplayName(
+      "A cron schedule finds a tick at a skipped local time that is several clock changes away")
   void farAway() {
     Schedule yearly =
         Schedule.of(CronExpression.parse("0 30 2 26 3 *")::next, ZoneId.of("Europe/Berlin"));
@@ -147,7 +152,8 @@ class CronAtClockChangeTest {
   }
 
   @Test
-  @DisplayName("is told from a function of instants, whose ticks do not move")
+  @DisplayName(
+      "A clock change does not move the ticks of a schedule function that is not a cron expression")
   void otherFunctions() {
     ZoneId zone = ZoneId.of("America/New_York");
     Instant before = Instant.parse("2027-03-13T17:00:00Z");

@@ -48,7 +48,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
-@DisplayName("With the starter,")
+@DisplayName("The auto-configuration of the Spring Boot starter")
 class ElectionAutoConfigurationTest {
 
   private final List<ServerSocket> silentPeers = new ArrayList<>();
@@ -78,7 +78,7 @@ class ElectionAutoConfigurationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"task-grace", "taskGrace", "task.grace"})
-  @DisplayName("a variable overrides the file's key")
+  @DisplayName("An environment variable overrides the same key in the properties file")
   void variableOverrides(String key) throws IOException {
     variables.put("ELECTION_TASK_GRACE", "${grace}");
     variables.put("ELECTION_MEMBERS", String.join(",", members.subList(0, 3)));
@@ -91,7 +91,9 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("a profile's list of three replaces a text of one member, and a list of five")
+  @DisplayName(
+      "A profile's list of three members replaces a single member, or a list of five, in the base"
+          + " file")
   void profileReplacesTheList() throws IOException {
     for (String base : List.of(alone(), list(5))) {
       try (ConfigurableApplicationContext application = run(base, list(3))) {
@@ -101,7 +103,9 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("a text beside a different list in one file stops the start")
+  @DisplayName(
+      "The start fails if one file sets the members both as a string and as a different indexed"
+          + " list")
   void textBesideAList() {
     assertRefused(alone() + list(3), "the list election.members");
   }
@@ -132,7 +136,8 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("a transport that is a bean is used, and election.transport chooses among several")
+  @DisplayName(
+      "The starter uses a transport bean, and election.transport selects among several such beans")
   void transportBean() throws IOException {
     Route first = new Route("first", new ArrayList<>());
     Route second = new Route("second", new ArrayList<>());
@@ -148,7 +153,8 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("a misspelt key or variable stops the start")
+  @DisplayName(
+      "The start fails if a property or an environment variable of the election is misspelt")
   void misspelt() {
     assertRefused(alone() + "election.task-grase=20s", "election.task-grase");
     variables.put("ELECTION_TLS_CRT", "a.pem");
@@ -156,7 +162,8 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("the variables of a Kubernetes service named election do no harm")
+  @DisplayName(
+      "The starter ignores the environment variables of a Kubernetes service named election")
   void variablesOfAService() throws IOException {
     variables.put("ELECTION_SERVICE_HOST", "127.0.0.1");
     variables.put("ELECTION_PORT", "tcp://127.0.0.1:7400");
@@ -167,7 +174,7 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("a member with eligible=false stays ineligible when the application is ready")
+  @DisplayName("A member with eligible=false stays ineligible when the application is ready")
   void ineligible() throws IOException {
     variables.put("ELECTION_ELIGIBLE", "false");
     try (ConfigurableApplicationContext application = run(alone(), "")) {
@@ -176,7 +183,8 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("a variable overrides another name of its setting in the file")
+  @DisplayName(
+      "An environment variable overrides a property that uses another name for the same setting")
   void variableOverridesAnotherName() throws IOException {
     try (ConfigurableApplicationContext application =
         run(
@@ -189,7 +197,9 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("an application without settings does not start, and is told both ways")
+  @DisplayName(
+      "An application without election settings fails to start, and the advice mentions"
+          + " election.replicas and election.standalone")
   void withoutSettings() {
     variables.clear();
     Exception refusal = assertThrows(RuntimeException.class, () -> run("", "").close());
@@ -198,7 +208,7 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("standalone applications all lead when they are ready, and open no port")
+  @DisplayName("Each standalone application leads when it is ready, and opens no port")
   void standalone() throws IOException {
     sources.set(0, JobApplication.Complete.class);
     String file = list(3) + "election.standalone=true";
@@ -217,7 +227,7 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("a standalone member retries a failed task, and leads again after resigning")
+  @DisplayName("A standalone member retries a failed task, and leads again after resigning")
   void standaloneRecovers() throws Exception {
     try (ConfigurableApplicationContext application = run("election.standalone=true", "")) {
       Election election = application.getBean(Election.class);
@@ -234,7 +244,9 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("only standalone=true switches the election off")
+  @DisplayName(
+      "Only the value true enables election.standalone: false and an empty value do not, and other"
+          + " values are refused")
   void notStandalone() throws IOException {
     for (String value : List.of("false", "")) {
       String file = list(3) + "election.standalone=true";
@@ -246,7 +258,9 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("standalone in the base file is refused if a profile or a variable names peers")
+  @DisplayName(
+      "election.standalone in the base file is refused if a profile or an environment variable"
+          + " configures peers")
   void forgottenStandalone() {
     assertThrows(RuntimeException.class, () -> run("election.standalone=true", list(3)).close());
     variables.put("ELECTION_REPLICAS", "127.0.0.1:1,127.0.0.1:2");
@@ -254,7 +268,9 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("on Kubernetes, standalone beside a list is refused unless a test's file sets it")
+  @DisplayName(
+      "On Kubernetes, election.standalone together with a list of peers is refused, unless a"
+          + " test's file sets it")
   void standaloneOnKubernetes() throws IOException {
     variables.put("KUBERNETES_SERVICE_HOST", "127.0.0.1");
     variables.put("KUBERNETES_SERVICE_PORT", "1");
@@ -273,7 +289,9 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("a disabled process is healthy, reads no setting, and neither votes nor leads")
+  @DisplayName(
+      "With election.enabled=false, a process is healthy, reads no other setting, and neither"
+          + " votes nor leads")
   void disabled() throws IOException {
     variables.put("ELECTION_ENABLED", "false");
     String file = alone() + "election.standalone=true\nelection.group=${UNSET}";
@@ -297,7 +315,9 @@ class ElectionAutoConfigurationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"MY_APP", "MYAPP"})
-  @DisplayName("variables behind an environment prefix override all others, and are checked")
+  @DisplayName(
+      "Variables with Spring's environment prefix override other variables and files, and are"
+          + " validated")
   void environmentPrefix(String prefix) throws IOException {
     change = application -> application.setEnvironmentPrefix("my-app");
     variables.put("ELECTION_ELIGIBLE", "true");
@@ -313,7 +333,7 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("a source that cannot list its keys takes effect")
+  @DisplayName("The starter reads settings from a property source that cannot list its keys")
   void unlistedSource() throws IOException {
     Map<String, Object> values = new HashMap<>();
     addFirst(unlisted(values));
@@ -333,7 +353,8 @@ class ElectionAutoConfigurationTest {
 
   /** Spring Boot 3.5 itself cannot start with this source, so no application is started. */
   @Test
-  @DisplayName("the parts of a composite source override each other, even one without a listing")
+  @DisplayName(
+      "In a composite property source, the first source wins, even if it cannot list its keys")
   void compositeSource() {
     CompositePropertySource composite = new CompositePropertySource("secrets");
     composite.addPropertySource(unlisted(Map.of("election.eligible", "false")));
@@ -353,7 +374,9 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("values that are no text take effect")
+  @DisplayName(
+      "The starter accepts property values that are lists, booleans or durations instead of"
+          + " strings")
   void objects() throws IOException {
     addFirst(
         new MapPropertySource(
@@ -376,7 +399,9 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("keys with a similar prefix, and overridden keys, are neither read nor resolved")
+  @DisplayName(
+      "The starter neither reads nor resolves keys with a similar prefix, or keys that are"
+          + " overridden")
   void foreignKeys() throws IOException {
     variables.put("ELECTION2_MEMBERS", "other");
     variables.put("OTHER_ELECTION_MEMBERS", "other");
@@ -388,7 +413,8 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("the first key of a file with a byte-order mark is read")
+  @DisplayName(
+      "The starter reads the first key of a properties file that begins with a byte-order mark")
   void byteOrderMark() throws IOException {
     try (ConfigurableApplicationContext application = run("\uFEFF" + alone(), "")) {
       assertEquals(1, size(application));
@@ -396,7 +422,7 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("a member stays ineligible if the application becomes ready during its shutdown")
+  @DisplayName("A member stays ineligible if the application becomes ready during its shutdown")
   void readyDuringShutdown() throws IOException {
     try (ConfigurableApplicationContext application = run("election.standalone=true", "")) {
       ElectionLifecycle lifecycle = application.getBean(ElectionLifecycle.class);
@@ -409,7 +435,9 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("the application's own Election bean wins, and is left alone")
+  @DisplayName(
+      "If the application defines its own Election bean, the starter uses that bean and does not"
+          + " change it")
   void ownBean() throws IOException {
     sources.set(0, JobApplication.Complete.class);
     sources.add(OwnElection.class);

@@ -42,7 +42,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 
 /** {@code .ci/spring} tests the pause of Spring Boot 4, and signals. */
-@DisplayName("In the life cycle of a context,")
+@DisplayName("The election in the life cycle of a Spring context")
 class ElectionLifecycleTest {
 
   @TempDir private Path folder;
@@ -65,7 +65,8 @@ class ElectionLifecycleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"standalone", "own bean", "replica", "disk"})
-  @DisplayName("stop() waits for the run, and after start() the member leads again")
+  @DisplayName(
+      "Stopping a context waits for the running job, and after a new start the member leads again")
   void stopAndStart(String kind) throws Exception {
     JobApplication jobs = new JobApplication(Slow.class);
     if (kind.equals("own bean")) {
@@ -105,7 +106,9 @@ class ElectionLifecycleTest {
   }
 
   @Test
-  @DisplayName("start() restores the application's choice of eligibility, and not a task's delay")
+  @DisplayName(
+      "Restarting a context restores the eligibility that the application set, and not the"
+          + " ineligibility after a failed task")
   void restoresEligibility() throws IOException {
     try (ConfigurableApplicationContext application =
         new JobApplication(Object.class).run(arguments("replica"))) {
@@ -141,7 +144,9 @@ class ElectionLifecycleTest {
 
   @ParameterizedTest
   @ValueSource(classes = {Object.class, FollowsReadiness.class})
-  @DisplayName("a leader that refuses traffic continues to lead, unless a listener ties the two")
+  @DisplayName(
+      "A leader whose application refuses traffic continues to lead, unless a listener ties"
+          + " eligibility to readiness")
   void readiness(Class<?> bean) {
     try (ConfigurableApplicationContext application = new JobApplication(bean).run()) {
       Election election = application.getBean(Election.class);
@@ -161,7 +166,7 @@ class ElectionLifecycleTest {
   }
 
   @Test
-  @DisplayName("the member is eligible before any listener of the ready event is called")
+  @DisplayName("The member is eligible before any listener of ApplicationReadyEvent is called")
   void readyListener() {
     new JobApplication(Ready.class).run().close();
   }
@@ -178,7 +183,9 @@ class ElectionLifecycleTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("a runner that does not return is named in a warning, and delays the leadership")
+  @DisplayName(
+      "A CommandLineRunner that does not return keeps the member ineligible, and a warning"
+          + " identifies the runner")
   void slowRunner() {
     CompletableFuture<String> warning = new CompletableFuture<>();
     try (ConfigurableApplicationContext application =
@@ -220,7 +227,8 @@ class ElectionLifecycleTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("a training run needs no setting, and starts no member")
+  @DisplayName(
+      "A training run with spring.context.exit=onRefresh needs no settings, and starts no member")
   void trainingRun() throws Exception {
     String output =
         outputOf(0, "-Dspring.context.exit=onRefresh", "-Delection.group=${POD_NAMESPACE}");
@@ -229,7 +237,7 @@ class ElectionLifecycleTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("standalone is refused at Spring's checkpoint")
+  @DisplayName("election.standalone is refused if Spring takes a checkpoint on refresh")
   void checkpointOnRefresh() throws Exception {
     String output =
         outputOf(1, "-Dspring.context.checkpoint=onRefresh", "-Delection.standalone=true");
@@ -238,7 +246,7 @@ class ElectionLifecycleTest {
 
   /** A JDK without CRaC calls no resource, so the test does. */
   @Test
-  @DisplayName("standalone is refused at a later checkpoint, until the member is closed")
+  @DisplayName("A standalone member refuses an on-demand checkpoint until the member is closed")
   void checkpointOnDemand() {
     Election election = new ManualElection("standalone");
     CheckpointGuard guard = CheckpointGuard.protect(election);

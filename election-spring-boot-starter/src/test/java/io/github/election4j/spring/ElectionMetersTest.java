@@ -21,13 +21,15 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The meters")
+@DisplayName("The Micrometer meters of an election")
 class ElectionMetersTest {
 
   private static final String UNAVAILABLE = "election.voters.unavailable";
 
   @Test
-  @DisplayName("show an isolated leader, on that member and on its successor")
+  @DisplayName(
+      "The meters of an isolated leader report its lost lease, and those of its successor report"
+          + " an unavailable voter")
   void losses() throws Exception {
     try (InMemoryCluster cluster = InMemoryCluster.of(3)) {
       List<MeterRegistry> all = cluster.members().stream().map(ElectionMetersTest::bind).toList();
@@ -49,7 +51,7 @@ class ElectionMetersTest {
   }
 
   @Test
-  @DisplayName("of a standalone member show a failing job")
+  @DisplayName("The meters of a standalone member report a failing job")
   void standalone() {
     try (ManualElection election = new ManualElection("standalone").grant()) {
       MeterRegistry meters = bind(election);
@@ -73,7 +75,9 @@ class ElectionMetersTest {
   }
 
   @Test
-  @DisplayName("show a task that ignores the end of its leadership")
+  @DisplayName(
+      "The meter election.task.hanging reports a task that keeps running after its leadership has"
+          + " ended")
   void hanging() {
     Semaphore started = new Semaphore(0);
     Semaphore end = new Semaphore(0);
@@ -96,7 +100,7 @@ class ElectionMetersTest {
   }
 
   @Test
-  @DisplayName("are absent if the election is disabled")
+  @DisplayName("A disabled election registers no meters")
   void disabled() {
     try (ManualElection election = new ManualElection("disabled")) {
       assertEquals(List.of(), bind(election).getMeters());

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The readiness of replicas is tested with real ones, by {@code .ci/spring}. */
-@DisplayName("The health check")
+@DisplayName("The health checks of the starter")
 class HealthResultTest {
 
   private final ManualElection manual = new ManualElection("a");
@@ -34,7 +34,9 @@ class HealthResultTest {
   private Role role = Role.FOLLOWER;
 
   @Test
-  @DisplayName("of liveness shows leader, term and reason, and is down only after the end")
+  @DisplayName(
+      "The liveness check reports leader, term and reason, and is down only after the member has"
+          + " stopped")
   void liveness() {
     Supplier<HealthResult> liveness = HealthResult.liveness(manual, List::of);
     assertEquals(
@@ -53,7 +55,9 @@ class HealthResultTest {
   }
 
   @Test
-  @DisplayName("of readiness is down until a member with a disk was ready, and without its vote")
+  @DisplayName(
+      "The readiness check of a persistent member is down until the member has first been ready,"
+          + " and while it has no vote")
   void readiness() {
     Supplier<HealthResult> readiness = HealthResult.readiness(scripted());
     List<Boolean> answers = new ArrayList<>();

@@ -42,14 +42,14 @@ import org.springframework.javapoet.ClassName;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 
-@DisplayName("@LeaderScheduled")
+@DisplayName("The attributes of @LeaderScheduled")
 class LeaderScheduledAttributesTest {
 
   private static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
   private static final Duration ONCE = Duration.ofDays(36_525);
 
   @Test
-  @DisplayName("has the attributes of @Scheduled, with their defaults")
+  @DisplayName("@LeaderScheduled has the attributes of @Scheduled, with the same defaults")
   void sameAttributes() {
     assertEquals(
         attributes(Scheduled.class),
@@ -117,7 +117,7 @@ class LeaderScheduledAttributesTest {
   }
 
   @Test
-  @DisplayName("gives each job a name and a schedule")
+  @DisplayName("Each @LeaderScheduled annotation creates a job with the expected name and schedule")
   void schedules() {
     Map<String, String> expected = new TreeMap<>();
     expected.put("jobs.cron", "2030-01-01T17:00:00Z after PT0S");
@@ -164,7 +164,7 @@ class LeaderScheduledAttributesTest {
   }
 
   @Test
-  @DisplayName("gives its methods reflection hints for a native image")
+  @DisplayName("@LeaderScheduled methods get reflection hints for a native image")
   void hints() {
     DefaultGenerationContext generation =
         new DefaultGenerationContext(
@@ -209,7 +209,8 @@ class LeaderScheduledAttributesTest {
     "--delay=-5, the delay is",
     "--initial=-5, the initial delay is"
   })
-  @DisplayName("with an invalid value stops the start, and names the method")
+  @DisplayName(
+      "An invalid value in @LeaderScheduled fails the start, and the error identifies the method")
   void invalidValue(String arguments, String cause) {
     assertRefused(new JobApplication(FromProperties.class), cause, arguments.split(";"));
   }
@@ -290,13 +291,13 @@ class LeaderScheduledAttributesTest {
 
   @ParameterizedTest
   @MethodSource("invalidMethods")
-  @DisplayName("on an unsuitable method stops the start even if the bean is lazy")
+  @DisplayName("@LeaderScheduled on an unsuitable method fails the start, even if the bean is lazy")
   void invalidMethod(Class<?> jobs, String cause) {
     assertRefused(new JobApplication(jobs, bean -> bean.setLazyInit(true)), cause);
   }
 
   @Test
-  @DisplayName("on a prototype stops the start")
+  @DisplayName("@LeaderScheduled on a prototype bean fails the start")
   void prototype() {
     assertRefused(
         new JobApplication(FromProperties.class, bean -> bean.setScope("prototype")),

@@ -49,7 +49,7 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.context.support.SimpleThreadScope;
 
 /** {@code .ci/spring} tests transactions, AOT, signals and several processes. */
-@DisplayName("A method with @LeaderScheduled")
+@DisplayName("Methods with @LeaderScheduled")
 class LeaderScheduledTest {
 
   private final ManualElection manual = new ManualElection("own");
@@ -94,7 +94,9 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("follows the application's own election, and a direct call is an ordinary call")
+  @DisplayName(
+      "A @LeaderScheduled method runs while the application's own Election bean leads, and can"
+          + " always be called directly")
   void ownElection() throws Exception {
     try (ConfigurableApplicationContext application =
         new JobApplication(Once.class).complete().withElection(manual).run()) {
@@ -110,7 +112,7 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("of a lazy bean runs, and the health details list the job")
+  @DisplayName("A @LeaderScheduled method of a lazy bean runs, and the health details list its job")
   void lazy() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Once.class, bean -> bean.setLazyInit(true))
@@ -144,7 +146,7 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("with atLeastOnceWithin repeats an interrupted run")
+  @DisplayName("A @LeaderScheduled method with atLeastOnceWithin repeats an interrupted run")
   void atLeastOnce() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Report.class).withElection(manual.grant()).run()) {
@@ -171,7 +173,9 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("of a scoped bean is one job, and one behind a lazy interface begins with its bean")
+  @DisplayName(
+      "A @LeaderScheduled method of a scoped bean is one job, and that of a lazy bean declared by"
+          + " an interface starts with the bean")
   void hidden() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Hidden.class)
@@ -198,7 +202,9 @@ class LeaderScheduledTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @DisplayName("is called through a JDK or CGLIB proxy, and its exception is not wrapped")
+  @DisplayName(
+      "A @LeaderScheduled method is called through its JDK or CGLIB proxy, and its exception is"
+          + " not wrapped")
   void proxy(boolean ofClass) {
     List<String> intercepted = new CopyOnWriteArrayList<>();
     try (ConfigurableApplicationContext application =
@@ -222,7 +228,8 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("stops the start if its proxy cannot pass the call on")
+  @DisplayName(
+      "The start fails if the proxy of a bean cannot forward calls to its @LeaderScheduled method")
   void unreachable() {
     LeaderScheduledAttributesTest.assertRefused(
         proxied(OutsideTheInterface.class, false, List.of()), "interface");
@@ -259,7 +266,7 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("has meters for each outcome, and for its last success")
+  @DisplayName("A @LeaderScheduled method has meters for each outcome, and for its last success")
   void meters() {
     MeterRegistry meters = new SimpleMeterRegistry();
     try (ConfigurableApplicationContext application =
@@ -323,7 +330,9 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("finishes before its bean is destroyed, also with the application's own election")
+  @DisplayName(
+      "A running @LeaderScheduled method finishes before its bean is destroyed, even with the"
+          + " application's own Election bean")
   void finishes() {
     assertFinishes(new JobApplication(Finishing.class).run("--election.task-grace=1m"));
     assertFinishes(new JobApplication(Finishing.class).withElection(manual.grant()).run());
@@ -331,7 +340,9 @@ class LeaderScheduledTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("of a real member finishes with the default settings")
+  @DisplayName(
+      "On a persistent member with default settings, a running @LeaderScheduled method finishes"
+          + " before its bean is destroyed")
   void realMember(@TempDir Path folder) throws IOException {
     assertFinishes(
         new JobApplication(Finishing.class)
@@ -343,7 +354,8 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("of a child context ends with that context, and the parent's election continues")
+  @DisplayName(
+      "The jobs of a child context end with that context, and the parent's election continues")
   void childContext() {
     try (GenericApplicationContext parent = new GenericApplicationContext()) {
       parent.registerBean(Election.class, manual::grant);
@@ -363,7 +375,7 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("does not keep the JVM running after a failed start")
+  @DisplayName("A @LeaderScheduled method does not keep the JVM running after a failed start")
   void failedStart() {
     ApplicationRunner failing =
         arguments -> {
@@ -389,7 +401,8 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("does not keep the JVM running after awaitStop has thrown")
+  @DisplayName(
+      "A @LeaderScheduled method does not keep the JVM running after the member has failed")
   void failedMember() {
     CountDownLatch failure = new CountDownLatch(1);
     Election failing =
@@ -415,7 +428,9 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("that is disabled neither keeps the JVM running nor pauses an election")
+  @DisplayName(
+      "A disabled @LeaderScheduled method neither keeps the JVM running nor makes the member"
+          + " ineligible at shutdown")
   void disabled() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Disabled.class).withElection(manual).run()) {
@@ -426,7 +441,9 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("neither runs nor keeps the JVM running if the election is disabled")
+  @DisplayName(
+      "If the election is disabled, a @LeaderScheduled method neither runs nor keeps the JVM"
+          + " running")
   void disabledElection() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Once.class).run("--election.enabled=false")) {

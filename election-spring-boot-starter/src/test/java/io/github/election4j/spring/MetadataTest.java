@@ -19,14 +19,16 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Generates the file from which IDEs complete the keys. {@code -Dgolden.update} writes it. */
-@DisplayName("The metadata")
+@DisplayName("The starter's configuration metadata")
 class MetadataTest {
 
   private static final Path FILE =
       Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
 
   @Test
-  @DisplayName("has each row of the table of settings, and the keys of the starter")
+  @DisplayName(
+      "spring-configuration-metadata.json lists each setting of the library and each key of the"
+          + " starter")
   void current() throws IOException {
     List<String> properties = new ArrayList<>();
     Settings.ALL.forEach(setting -> properties.add(property(setting)));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 
-@DisplayName("The jobs of one method")
+@DisplayName("MethodJobs")
 class MethodJobsTest {
 
   static class Poller {
@@ -28,7 +28,9 @@ class MethodJobsTest {
   }
 
   @Test
-  @DisplayName("follow a change that another thread makes during their registration")
+  @DisplayName(
+      "A method's job is closed again if another thread stops the jobs while that job is being"
+          + " registered")
   void changeDuringUpdate() {
     DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
     MethodJobs jobs = new MethodJobs("poller", JobMethod.allOf(Poller.class).getFirst(), 0);

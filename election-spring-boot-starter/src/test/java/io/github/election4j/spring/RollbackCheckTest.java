@@ -17,7 +17,7 @@ import org.springframework.transaction.annotation.RollbackOn;
 import org.springframework.transaction.annotation.Transactional;
 
 /** {@code .ci/spring} shows the rollback itself, with a database. */
-@DisplayName("The warning about a transaction")
+@DisplayName("The warning about transactions that do not roll back")
 class RollbackCheckTest {
 
   @Transactional
@@ -57,13 +57,16 @@ class RollbackCheckTest {
   static class ForAllExceptions {}
 
   @Test
-  @DisplayName("names each job that would commit after a checked exception")
+  @DisplayName(
+      "The starter warns about each transactional job that would commit after a checked exception")
   void byDefault() {
     assertEquals(List.of("byItsClass", "partly"), warnedMethods(ByDefault.class));
   }
 
   @Test
-  @DisplayName("respects the application's rule for all transactions")
+  @DisplayName(
+      "The starter does not warn about transactional jobs if the application rolls back on all"
+          + " exceptions")
   void globalRule() {
     assertEquals(List.of(), warnedMethods(ForAllExceptions.class));
   }

@@ -53,7 +53,7 @@ import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.TaskExecutionOutcome;
 
 /** {@code .ci/spring} tests refreshes, the endpoint of Actuator and the exit status. */
-@DisplayName("As a scheduled method of Spring, a job")
+@DisplayName("@LeaderScheduled compared with Spring's @Scheduled")
 class SameAsScheduledTest {
   private static final ThreadLocal<String> USER = new ThreadLocal<>();
 
@@ -171,7 +171,9 @@ class SameAsScheduledTest {
   }
 
   @Test
-  @DisplayName("is Spring's observation in each run")
+  @DisplayName(
+      "Each run of a @LeaderScheduled job is recorded as Spring's observation"
+          + " tasks.scheduled.execution")
   void observation() {
     MeterRegistry meters = new SimpleMeterRegistry();
     ObservationRegistry observations = ObservationRegistry.create();
@@ -203,7 +205,8 @@ class SameAsScheduledTest {
     "--spring.threads.virtual.enabled=true;--election.platform-threads=true, false"
   })
   @DisplayName(
-      "has the kind of thread that Spring has, and keeps a platform thread until the close")
+      "A @LeaderScheduled job uses virtual or platform threads as Spring does, and reuses its"
+          + " platform thread until shutdown")
   void threads(String arguments, boolean virtual, @TempDir Path folder) throws Exception {
     for (String member :
         List.of(
@@ -242,7 +245,7 @@ class SameAsScheduledTest {
   }
 
   @Test
-  @DisplayName("with two annotations does not overlap itself")
+  @DisplayName("The runs of a method with two @LeaderScheduled annotations do not overlap")
   void twoAnnotations() {
     try (ConfigurableApplicationContext application = new JobApplication(Twice.class).run()) {
       Twice twice = application.getBean(Twice.class);
@@ -257,7 +260,7 @@ class SameAsScheduledTest {
   }
 
   @Test
-  @DisplayName("ends when its bean is destroyed")
+  @DisplayName("A @LeaderScheduled job is removed when its bean is destroyed")
   void destroyed() {
     try (ConfigurableApplicationContext application = new JobApplication(Poller.class).run()) {
       Poller poller = awaitPolls(application, 2);
@@ -269,7 +272,7 @@ class SameAsScheduledTest {
   }
 
   @Test
-  @DisplayName("runs in a bean that no post-processor sees")
+  @DisplayName("A @LeaderScheduled job runs even if its bean bypasses the bean post-processors")
   void unprocessed() {
     Poller given = new Poller();
     try (ConfigurableApplicationContext application =
@@ -289,7 +292,7 @@ class SameAsScheduledTest {
   }
 
   @Test
-  @DisplayName("stops the start if its class cannot be inspected")
+  @DisplayName("The start fails if a class with a @LeaderScheduled method cannot be inspected")
   void missingClass() throws Exception {
     ClassLoader lacking =
         new OverridingClassLoader(getClass().getClassLoader()) {
@@ -324,7 +327,9 @@ class SameAsScheduledTest {
   }
 
   @Test
-  @DisplayName("is listed with its next and last run, also in a line at the start")
+  @DisplayName(
+      "Actuator lists a @LeaderScheduled job with its next and last run, and the job is logged at"
+          + " the start")
   void listed() {
     List<String> lines = new CopyOnWriteArrayList<>();
     try (ConfigurableApplicationContext application =
@@ -353,7 +358,9 @@ class SameAsScheduledTest {
   }
 
   @Test
-  @DisplayName("names election.standalone if its copy waits for others, or its port is taken")
+  @DisplayName(
+      "The starter suggests election.standalone if a replica waits for other replicas, or if its"
+          + " port is in use")
   void standalone() throws IOException {
     List<String> lines = new CopyOnWriteArrayList<>();
     String own = FreePorts.nextAddress();
@@ -403,7 +410,9 @@ class SameAsScheduledTest {
         "Discovery failed: broker closeTimeout expired|Discovery failed: broker closeTimeout"
             + " expired"
       })
-  @DisplayName("names properties in the library's messages")
+  @DisplayName(
+      "The starter replaces the names of settings in the library's messages with Spring property"
+          + " names")
   void wording(String text, String expected) {
     assertEquals(expected, SpringWording.withProperties(text));
   }

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The fate of messages")
+@DisplayName("FateSource: simulated loss, duplication and delay")
 class FateSourceTest {
 
   private static final Direction THERE = new Direction("a", "b");
@@ -30,13 +30,14 @@ class FateSourceTest {
           new LinkQuality.Reordering(0.1, Duration.ofSeconds(1)));
 
   @Test
-  @DisplayName("is the same for the same seed, direction and quality")
+  @DisplayName(
+      "The simulated message faults are the same for the same seed, direction and link quality")
   void sameSeedSameFates() {
     assertEquals(fates(new FateSource(5, THERE), BAD), fates(new FateSource(5, THERE), BAD));
   }
 
   @Test
-  @DisplayName("differs from seed to seed and from direction to direction")
+  @DisplayName("The simulated message faults differ between seeds and between directions")
   void otherSeedOtherFates() {
     List<List<Long>> fates = fates(new FateSource(5, THERE), BAD);
     assertNotEquals(fates, fates(new FateSource(6, THERE), BAD));
@@ -44,7 +45,7 @@ class FateSourceTest {
   }
 
   @Test
-  @DisplayName("does not depend on what other links carry meanwhile")
+  @DisplayName("The simulated message faults of a link do not depend on the traffic of other links")
   void linksAreIndependent() {
     InMemoryNetwork quiet = new InMemoryNetwork(9);
     InMemoryNetwork busy = new InMemoryNetwork(9);
@@ -58,7 +59,9 @@ class FateSourceTest {
   }
 
   @Test
-  @DisplayName("of later messages does not shift with the quality that earlier ones met")
+  @DisplayName(
+      "The simulated faults of later messages do not depend on the link quality during earlier"
+          + " messages")
   void qualityDoesNotShiftLaterDraws() {
     FateSource alwaysBad = new FateSource(5, THERE);
     FateSource firstPerfect = new FateSource(5, THERE);
@@ -68,7 +71,9 @@ class FateSourceTest {
   }
 
   @Test
-  @DisplayName("is as likely as the quality says")
+  @DisplayName(
+      "Messages are lost, duplicated and reordered with the probabilities that the link quality"
+          + " specifies")
   void probabilities() {
     List<List<Long>> fates = fates(new FateSource(5, THERE), BAD);
     assertEquals(0.3, share(fates, List::isEmpty), 0.02);
@@ -78,7 +83,7 @@ class FateSourceTest {
   }
 
   @Test
-  @DisplayName("delays within the bounds of the quality")
+  @DisplayName("Simulated message delays stay within the bounds of the link quality")
   void delays() {
     for (List<Long> copies :
         fates(new FateSource(5, THERE), BAD.withReordering(0, Duration.ZERO))) {
@@ -89,13 +94,14 @@ class FateSourceTest {
   }
 
   @Test
-  @DisplayName("of a perfect link is to arrive once, at once")
+  @DisplayName("A perfect link delivers a message once and without delay")
   void perfect() {
     assertEquals(List.of(0L), new FateSource(5, THERE).next(LinkQuality.PERFECT));
   }
 
   @Test
-  @DisplayName("is not drawn from a quality that is out of bounds: value and rule are named")
+  @DisplayName(
+      "LinkQuality refuses a value out of bounds, and the error contains the value and the rule")
   void qualityIsChecked() {
     LinkQuality perfect = LinkQuality.PERFECT;
     assertRefused("loss is 1.5; expected 0 to 1", () -> perfect.withLoss(1.5));

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The vote record that an in-memory cluster holds for a member")
+@DisplayName("HeldVotes: the vote store of an in-memory cluster")
 class HeldVotesTest extends VoteStoreContract {
 
   private final HeldVotes votes = new HeldVotes();
@@ -27,7 +27,8 @@ class HeldVotesTest extends VoteStoreContract {
   }
 
   @Test
-  @DisplayName("is there again after the member was stopped and started")
+  @DisplayName(
+      "An in-memory cluster keeps a member's vote record when the member is stopped and started")
   void isHeld() throws Exception {
     try (VoteStore before = open()) {
       before.save(record(3, "b"));
@@ -39,7 +40,8 @@ class HeldVotesTest extends VoteStoreContract {
 
   @Test
   @DisplayName(
-      "is for one run of the member at a time; closing an earlier run again releases nothing")
+      "An in-memory vote store can be open only once at a time, and closing an earlier instance"
+          + " again does not release it")
   void isExclusive() throws Exception {
     VoteStore before = open();
     IOException refused = assertThrows(IOException.class, this::open);

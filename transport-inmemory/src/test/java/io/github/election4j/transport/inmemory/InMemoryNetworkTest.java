@@ -52,7 +52,7 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("shares nothing by reference: what arrives is equal and not the same")
+  @DisplayName("The in-memory network delivers an equal copy of a request, not the same object")
   void nothingIsShared() throws Exception {
     Heartbeat request = Node.heartbeat(7);
     a.transport.call(Member.of("b", "b"), request, Node.LONG);
@@ -62,7 +62,8 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "lets a caller know that a handler has failed, by an Error too, before its time is up")
+      "The in-memory network fails a call before its timeout if the handler throws, even if it"
+          + " throws an Error")
   void handlerFails() throws Exception {
     Member broken = Member.of("broken", "broken");
     Transport transport = network.transport().open(new TransportContext("group", broken, 1));
@@ -77,7 +78,7 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("cuts two members off from each other, and no other pair, until it is healed")
+  @DisplayName("Cutting an in-memory link separates only its two members, until the link is healed")
   void cutBothDirections() throws Exception {
     network.cut("a", "b");
     assertTrue(a.misses(b));
@@ -94,8 +95,7 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "cuts one direction: requests that way are lost, and so are replies to requests the other"
-          + " way")
+      "A one-way cut in the in-memory network loses both requests and replies in that direction")
   void cutOneDirection() throws Exception {
     network.cutOneWay("a", "b");
     assertTrue(a.misses(b));
@@ -109,7 +109,9 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("isolates a member from all others, those that come later included")
+  @DisplayName(
+      "An isolated member is cut off from all others, including members that join the in-memory"
+          + " network later")
   void isolate() throws Exception {
     network.isolate("a");
     Node later = new Node(network, "later");
@@ -124,7 +126,7 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("heals one link of an isolated member and leaves the others cut")
+  @DisplayName("Healing one link of an isolated member leaves its other links cut")
   void healOneLinkOfAnIsolatedMember() throws Exception {
     network.isolate("a");
     network.heal("a", "b");
@@ -137,7 +139,7 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("loses what is under way when a link is cut")
+  @DisplayName("Cutting an in-memory link loses the messages that are in flight")
   void cutLosesWhatIsUnderWay() throws Exception {
     network.quality("a", "b", LinkQuality.PERFECT.withDelay(FOR_EVER, Duration.ZERO));
     FutureTask<Reply> underWay = a.callAsync(b, 1, Node.LONG);
@@ -157,7 +159,7 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("delays requests and replies")
+  @DisplayName("A delay in the in-memory network applies to both requests and replies")
   void delay() throws Exception {
     Duration oneWay = Duration.ofMillis(20);
     network.quality(LinkQuality.PERFECT.withDelay(oneWay, Duration.ZERO));
@@ -167,7 +169,9 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("loses requests, or replies alone, of one direction")
+  @DisplayName(
+      "Message loss in one direction of an in-memory link affects only the requests and replies in"
+          + " that direction")
   void loss() throws Exception {
     network.quality("a", "b", LinkQuality.PERFECT.withLoss(1));
     assertTrue(a.misses(b));
@@ -178,7 +182,8 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("takes back the qualities of single links when a quality is set for all")
+  @DisplayName(
+      "Setting a quality for the whole in-memory network resets the qualities of individual links")
   void qualityForAll() throws Exception {
     network.quality("a", "b", LinkQuality.PERFECT.withLoss(1));
     network.quality(LinkQuality.PERFECT);
@@ -186,7 +191,9 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("duplicates a request: it is handled twice, and the call gets one reply")
+  @DisplayName(
+      "A request that the in-memory network duplicates is handled twice, and the call gets one"
+          + " reply")
   void duplication() throws Exception {
     network.quality("a", "b", LinkQuality.PERFECT.withDuplication(1));
     assertTrue(a.reaches(b));
@@ -195,7 +202,8 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("holds a message back, so that a later one overtakes it")
+  @DisplayName(
+      "The in-memory network can hold a message back, so that a later message overtakes it")
   void reordering() throws Exception {
     network.quality(LinkQuality.PERFECT.withReordering(1, FOR_EVER));
     FutureTask<Reply> heldBack = a.callAsync(b, 1, Node.LONG);
@@ -209,7 +217,7 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("loses the same messages of a link whenever the seed is the same")
+  @DisplayName("With the same seed, the in-memory network loses the same messages of a link")
   void seedDecidesWhichMessagesAreLost() throws Exception {
     List<Long> first = roundsThatArrive(42);
     assertEquals(first, roundsThatArrive(42));
@@ -217,7 +225,7 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("tells its seed, so that a failed test can be repeated")
+  @DisplayName("The in-memory network exposes its seed, so that a failed test can be repeated")
   void tellsItsSeed() {
     try (InMemoryNetwork random = new InMemoryNetwork()) {
       assertTrue(random.toString().contains(Long.toString(random.seed())));
@@ -226,7 +234,8 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("reports the end of a peer as evidence when it is told to, and not before")
+  @DisplayName(
+      "The in-memory network reports a killed peer as suspected only after reportEvidence(true)")
   void evidence() throws Exception {
     a.reaches(b);
     a.reaches(c);
@@ -238,7 +247,7 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("keeps evidence away from a member that is cut off")
+  @DisplayName("The in-memory network does not report a killed peer across a cut link")
   void noEvidenceThroughACut() throws Exception {
     network.reportEvidence(true);
     a.reaches(b);
@@ -253,8 +262,8 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "kills the transport at an address under the member's hands, and does nothing if there is"
-          + " none")
+      "InMemoryNetwork.kill closes the transport at an address and fails its calls, and ignores an"
+          + " unused address")
   void kill() throws Exception {
     FutureTask<Reply> call = callThatWaits();
     network.kill("a");
@@ -266,8 +275,8 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "closes: every transport is closed, what is under way is lost, and none can be opened any"
-          + " more")
+      "Closing the in-memory network closes every transport, drops messages in flight, and refuses"
+          + " new transports")
   void close() throws Exception {
     FutureTask<Reply> call = callThatWaits();
     network.close();

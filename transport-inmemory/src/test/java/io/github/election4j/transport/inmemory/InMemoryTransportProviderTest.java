@@ -34,7 +34,7 @@ class InMemoryTransportProviderTest {
   private static final Reply DONE = new OrderReply(Outcome.DONE, "done", Optional.empty());
 
   @Test
-  @DisplayName("is found by ServiceLoader")
+  @DisplayName("ServiceLoader finds the transport inmemory")
   void isFound() {
     Module module = getClass().getModule().addUses(TransportProvider.class);
     List<TransportProvider> found =
@@ -47,7 +47,9 @@ class InMemoryTransportProviderTest {
   }
 
   @Test
-  @DisplayName("is named alike for the module path and for the class path")
+  @DisplayName(
+      "The module descriptor and META-INF/services list the same provider for the transport"
+          + " inmemory")
   void bothLists() throws Exception {
     ModuleDescriptor descriptor = InMemoryTransportProvider.class.getModule().getDescriptor();
     List<String> forModules =
@@ -64,7 +66,7 @@ class InMemoryTransportProviderTest {
   }
 
   @Test
-  @DisplayName("connects all members of the JVM that chose it by name")
+  @DisplayName("The transport inmemory connects all members in the JVM that select it by name")
   void connectsTheJvm() throws Exception {
     Member answerer = Member.of("answerer", "provider-test-answerer");
     Member caller = Member.of("caller", "provider-test-caller");
@@ -76,7 +78,9 @@ class InMemoryTransportProviderTest {
   }
 
   @Test
-  @DisplayName("takes any name as an address, and finds fault with blanks, emptiness and excess")
+  @DisplayName(
+      "The transport inmemory accepts any address that is not empty, not too long and free of"
+          + " white space")
   void addresses() {
     TransportProvider provider = new InMemoryTransportProvider();
     assertEquals(Optional.empty(), provider.addressFault("a"));

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A manual election")
+@DisplayName("ManualElection")
 class ManualElectionTest {
 
   private final ManualElection election = new ManualElection("a");
@@ -54,7 +54,7 @@ class ManualElectionTest {
   }
 
   @Test
-  @DisplayName("has ended its tasks when a loss, a hand-over or the close returns")
+  @DisplayName("The tasks of a ManualElection have ended when lose, handOver or close returns")
   void endsTasks() {
     election.whileLeader(this::work);
     election.grant().lose();
@@ -71,7 +71,8 @@ class ManualElectionTest {
   }
 
   @Test
-  @DisplayName("delivers events in order, also if a listener causes the next")
+  @DisplayName(
+      "A ManualElection delivers events in order, even if a listener causes the next event")
   void events() {
     List<ElectionEvent> seen = new CopyOnWriteArrayList<>();
     election.addListener(
@@ -93,7 +94,7 @@ class ManualElectionTest {
   }
 
   @Test
-  @DisplayName("leads while it is granted and eligible")
+  @DisplayName("A ManualElection leads only while it is both granted and eligible")
   void eligibility() throws Exception {
     election.whileLeader(this::work);
     election.eligible(false);
@@ -107,7 +108,9 @@ class ManualElectionTest {
   }
 
   @Test
-  @DisplayName("does not repeat a task that is for one term, or whose registration is closed")
+  @DisplayName(
+      "A ManualElection does not restart a whileLeaderOnce task, or a task whose registration is"
+          + " closed")
   void registrations() {
     election.whileLeaderOnce(this::work);
     Registration registration = election.whileLeader(this::work);
@@ -118,7 +121,9 @@ class ManualElectionTest {
   }
 
   @Test
-  @DisplayName("runs a call only as the leader, and leaves no interrupt behind")
+  @DisplayName(
+      "runIfLeader of a ManualElection runs only on the leader, and leaves no interrupt on the"
+          + " calling thread")
   @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
   void runIfLeader() throws Exception {
     assertFalse(election.runIfLeader(this::work));
@@ -145,7 +150,9 @@ class ManualElectionTest {
   }
 
   @Test
-  @DisplayName("retries at the next grant, or resigns, after a failure")
+  @DisplayName(
+      "After a task fails, a ManualElection retries it at the next grant or resigns, as its"
+          + " OnFailure policy specifies")
   void policies() {
     election.whileLeader(ManualElectionTest::fail);
     election.whileLeader(ManualElectionTest::fail, OnFailure.retry());
@@ -163,7 +170,8 @@ class ManualElectionTest {
   }
 
   @Test
-  @DisplayName("starts a task again when its run of an earlier term has ended")
+  @DisplayName(
+      "A ManualElection restarts a task only after the task's run of an earlier term has ended")
   void oneRunAtATime() {
     election.whileLeader(
         leadership -> {
@@ -178,7 +186,8 @@ class ManualElectionTest {
   }
 
   @Test
-  @DisplayName("changes its members by the rules")
+  @DisplayName(
+      "A ManualElection changes its members only as the leader, and refuses an invalid list")
   void members() {
     List<Member> both = List.of(Member.of("a", "a"), Member.of("b", "b"));
     assertThrows(NotLeaderException.class, () -> election.updateMembers(both, Duration.ZERO));
