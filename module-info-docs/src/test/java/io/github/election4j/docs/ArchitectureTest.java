@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code settings} never uses {@code spi}. {@code ByteTransport} opens the {@code adapter}, which
  * implements {@code spi}.
  */
-@DisplayName("Of the classes of the library,")
+@DisplayName("The dependencies between the library's classes")
 class ArchitectureTest {
 
   private static final String API = "io.github.election4j.";
@@ -128,7 +128,8 @@ class ArchitectureTest {
 
   @Test
   @DisplayName(
-      "no packages form a cycle, except for the API, its SPI, its settings and its adapter")
+      "No packages form a dependency cycle, except for the API, its SPI, its settings and its"
+          + " adapter")
   void noPackageCycle() {
     assertAcyclic(
         graph(
@@ -139,7 +140,9 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("the settings use nothing of the SPI, and only their table leads back to it")
+  @DisplayName(
+      "The settings package does not use the SPI, and only Setting and Settings depend on the SPI"
+          + " indirectly")
   void settingsBelowSpi() {
     assertFalse(
         requireNonNull(graph(ArchitectureTest::packageOf).get(API + "internal.settings"))
@@ -164,7 +167,8 @@ class ArchitectureTest {
 
   @ParameterizedTest
   @ValueSource(strings = {CORE, SOCKET})
-  @DisplayName("no top-level classes form a cycle, in")
+  @DisplayName(
+      "No top-level classes of the core or of the socket transport form a dependency cycle")
   void noClassCycle(String prefix) {
     Map<String, Set<String>> graph = graph(ArchitectureTest::topLevel);
     // A sealed interface must name its cases, and each case the interface.
@@ -177,7 +181,9 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("only platforms, logs and TLS read the clock, make threads or open sockets")
+  @DisplayName(
+      "In the core and the socket transport, only platform, I/O, log and TLS code reads the clock,"
+          + " creates threads or opens sockets")
   void onlyThroughPlatforms() throws IOException {
     List<Path> simulated =
         Project.files(".java").stream()
@@ -197,7 +203,9 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("only the rules and the wording of a list ask for its kind")
+  @DisplayName(
+      "Among the replica classes, only ListRules and ListWording depend on the kind of the replica"
+          + " list")
   void kindOfList() {
     Set<String> users = new TreeSet<>();
     USES.stream()
@@ -209,7 +217,8 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("one package of the core alone calls the logger, which may block for ever")
+  @DisplayName(
+      "Only the log package of the core calls System.Logger, because a logger may block forever")
   void logger() {
     Set<String> users = new TreeSet<>();
     USES.stream()
@@ -221,7 +230,7 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("the limiter of threads reads the clock of its platform")
+  @DisplayName("ThreadLimiter reads the clock of its platform instead of the system clock")
   void threadLimiter() {
     Set<String> used = graph(ArchitectureTest::topLevel).get(CORE + "platform.ThreadLimiter");
     assertFalse(requireNonNull(used).contains("java.lang.System"));
@@ -229,8 +238,8 @@ class ArchitectureTest {
 
   @Test
   @DisplayName(
-      "those of the machine and of the policy of replicas, and all that they reach, use values"
-          + " alone")
+      "The state machine, the replica policy and all classes that they use have no threads,"
+          + " clocks, locks or I/O")
   void machine() {
     Map<String, Set<String>> graph = graph(UnaryOperator.identity());
     Set<String> reached = new TreeSet<>(graph.keySet());

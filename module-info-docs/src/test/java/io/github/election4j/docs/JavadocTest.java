@@ -30,7 +30,8 @@ final class JavadocTest {
       Pattern.compile("@deprecated [^@]*\\{@link[^/]*/[^;{]*\\z");
 
   @Test
-  @DisplayName("of the package and of Election begins with the README's program")
+  @DisplayName(
+      "The Javadoc of the API package and of Election begins with the README's example program")
   void firstExample() throws IOException {
     String program = MarkdownBlock.find(Project.ROOT.resolve("README.md"), "class App").text();
     for (String file : List.of("package-info.java", "Election.java")) {
@@ -40,7 +41,7 @@ final class JavadocTest {
   }
 
   @Test
-  @DisplayName("of each deprecated member links to its replacement")
+  @DisplayName("The Javadoc of each deprecated member links to its replacement")
   void replacements() throws IOException {
     int checked = 0;
     for (Path file : Project.files(".java")) {

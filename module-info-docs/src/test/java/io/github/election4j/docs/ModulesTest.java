@@ -44,13 +44,13 @@ import org.junit.jupiter.api.io.TempDir;
  *       checks the main code.
  * </ul>
  */
-@DisplayName("The modules")
+@DisplayName("The library's modules")
 class ModulesTest {
 
   private static final String UPDATE = "golden.update";
 
   @Test
-  @DisplayName("have the descriptors of the golden file")
+  @DisplayName("The module descriptors match the golden file")
   void descriptors() throws IOException {
     String text =
         Project.modules().stream()
@@ -60,7 +60,7 @@ class ModulesTest {
   }
 
   @Test
-  @DisplayName("export what the text in the folder api says")
+  @DisplayName("The exported API of each module matches its golden file in the directory api")
   void api() throws Exception {
     Set<String> written = new TreeSet<>();
     List<URL> places = new ArrayList<>();
@@ -91,8 +91,8 @@ class ModulesTest {
 
   @Test
   @DisplayName(
-      "name the same services in META-INF/services, for programs on the class path, and the API"
-          + " looks for the same classes where a fat jar has lost those files")
+      "META-INF/services lists the same providers as each module descriptor, and MissingProvider"
+          + " lists each engine and transport")
   void services() throws IOException {
     String looked =
         Files.readString(
@@ -115,7 +115,7 @@ class ModulesTest {
   }
 
   @Test
-  @DisplayName("are all documented: javadoc.args names each")
+  @DisplayName("javadoc.args includes every module in the Javadoc")
   void documented() throws IOException {
     String arguments = Files.readString(Path.of("javadoc.args")) + ",";
     for (ModuleReference module : Project.modules()) {
@@ -126,7 +126,8 @@ class ModulesTest {
   }
 
   @Test
-  @DisplayName("are all published: election-bom hands on the list in the root's pom.xml")
+  @DisplayName(
+      "Every module is in the root POM's dependency management, which election-bom publishes")
   void published() throws IOException {
     String list =
         Files.readString(Project.ROOT.resolve("pom.xml"))
@@ -141,7 +142,9 @@ class ModulesTest {
   }
 
   @Test
-  @DisplayName("of a member can be packed, and have their size printed")
+  @DisplayName(
+      "The three modules that a member needs can be packed as jars, and their total size is"
+          + " printed")
   void size(@TempDir Path folder) throws IOException {
     long bytes = 0;
     for (String module : List.of("election-api", "election-core", "transport-socket")) {

@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("For a native image,")
+@DisplayName("Support for native images")
 class NativeImageTest {
 
   private static final List<ModuleReference> LIBRARY =
       Project.modules().stream().filter(it -> !it.descriptor().name().endsWith(".cli")).toList();
 
   @Test
-  @DisplayName("the metadata of each jar names its services and their providers")
+  @DisplayName("The native-image metadata of each jar lists the jar's services and their providers")
   void providers() throws IOException {
     int providers = 0;
     for (ModuleReference module : LIBRARY) {
@@ -58,7 +58,9 @@ class NativeImageTest {
   /** A number from the clock, the heap or the processors differs between the two JVMs. */
   @Test
   @Tag("thorough")
-  @DisplayName("initializing all classes starts no thread, and keeps nothing of the process")
+  @DisplayName(
+      "Initializing all classes, as a native-image build does, starts no thread and captures no"
+          + " state of the process")
   void staticState(@TempDir Path folder) throws Exception {
     List<String> small = staticStateWith(folder, "-Xmx32m", "-XX:ActiveProcessorCount=1");
     List<String> large = staticStateWith(folder, "-Xmx1g", "-XX:ActiveProcessorCount=3");

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The pages for people")
+@DisplayName("The documentation pages")
 class PagesTest {
 
   private static final Pattern LINK = Pattern.compile("]\\(([^):#]*)#?([^):]*)\\)");
@@ -43,7 +43,9 @@ class PagesTest {
       Pattern.compile("\\b[Dd]esign,? ((?:(?:sections?|rules?|and|\\d+),? ?)*\\d+)");
 
   @Test
-  @DisplayName("link to files and sections that exist, and the index links to the whole manual")
+  @DisplayName(
+      "All links in the documentation lead to existing files and sections, and the index links to"
+          + " every page of the manual")
   void links() throws IOException {
     Set<Path> linked = new TreeSet<>(Set.of(INDEX));
     for (Path page : Project.pages()) {
@@ -72,7 +74,9 @@ class PagesTest {
   }
 
   @Test
-  @DisplayName("show what stands in the pom.xml of an application that is built and run")
+  @DisplayName(
+      "The POM fragments in the documentation match the POM of an application that is built and"
+          + " run")
   void poms() throws IOException {
     String built = plain(Files.readString(CONSUMER) + Files.readString(SPRING_TEMPLATE));
     int told = 0;
@@ -94,7 +98,8 @@ class PagesTest {
   }
 
   @Test
-  @DisplayName("show the code of the examples, which the build tests, as it is")
+  @DisplayName(
+      "The example code in the documentation matches the source files that the build tests")
   void examples() throws IOException {
     int shown = 0;
     List<MarkdownBlock> blocks = new ArrayList<>(MarkdownBlock.all("java"));
@@ -117,7 +122,7 @@ class PagesTest {
   }
 
   @Test
-  @DisplayName("have every section and rule of the design that code, scenarios and pages cite")
+  @DisplayName("Every section and rule of the design that code, scenarios or pages cite exists")
   void design() throws IOException {
     Set<String> places = new TreeSet<>();
     String section = "";

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads bytes by the blocks of the page alone, as the author of a member in another language. */
-@DisplayName("The page about the protocol")
+@DisplayName("The manual page protocol.md")
 class ProtocolPageTest {
 
   private static final Path PAGE = Path.of("internals/protocol.md");
@@ -87,7 +87,9 @@ class ProtocolPageTest {
   }
 
   @Test
-  @DisplayName("lists the fields by which all golden frames are read as the codec reads them")
+  @DisplayName(
+      "Decoding the golden frames with the field lists of protocol.md gives the same values as the"
+          + " codec")
   void fields() throws Exception {
     Set<String> met = new TreeSet<>();
     for (String line : Files.readAllLines(GOLDEN)) {
@@ -104,7 +106,8 @@ class ProtocolPageTest {
   }
 
   @Test
-  @DisplayName("lists the codes of verdicts, roles and outcomes, and the limits, as they are")
+  @DisplayName(
+      "protocol.md lists the correct codes of verdicts, roles and outcomes, and the correct limits")
   void numbers() throws Exception {
     String page = Files.readString(PAGE);
     for (Enum<?>[] constants :
@@ -124,7 +127,8 @@ class ProtocolPageTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("shows a conversation that a member holds")
+  @DisplayName(
+      "The socket transport answers the example request in protocol.md as the page describes")
   void conversation() throws Exception {
     Sender sender = new Sender("a", 3, 0);
     Optional<String> leader = Optional.of("b");

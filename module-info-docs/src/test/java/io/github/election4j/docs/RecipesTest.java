@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pages are tried with the tools that their readers use. */
-@DisplayName("Of the pages,")
+@DisplayName("The recipes in the manual")
 @Tag("thorough")
 @Isolated("its members keep real time")
 class RecipesTest {
@@ -113,7 +113,7 @@ class RecipesTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("the recipe for jlink gives what it says when its commands run one after the other")
+  @DisplayName("The commands of the jlink recipe, run in order, print the documented output")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU grep and strip")
   void jlink() throws Exception {
     Files.createDirectory(folder.resolve("lib"));
@@ -179,7 +179,7 @@ class RecipesTest {
 
   @ParameterizedTest
   @CsvSource({"WARNING, INFO, (?!.*slf4j).*", "WARN, INFO, .*slf4j.*"})
-  @DisplayName("java.util.logging and SLF4J write the lines of a member as they are")
+  @DisplayName("java.util.logging and SLF4J write a member's log messages unchanged")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
   void logging(String warning, String information, String bridge) throws Exception {
     Files.writeString(folder.resolve("Program.java"), LOGGING_PROGRAM);
@@ -210,7 +210,9 @@ class RecipesTest {
   }
 
   @Test
-  @DisplayName("the nightly script reports once a day from 02:00 UTC, and makes up a missed report")
+  @DisplayName(
+      "The nightly script runs its report once a day from 02:00 UTC, and catches up a missed"
+          + " report")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU date and setsid")
   void nightlyCatchesUp() throws Exception {
     // Berlin, the time zone of these runs, has no 02:00 on 29 March 2026.
@@ -224,7 +226,7 @@ class RecipesTest {
   }
 
   @Test
-  @DisplayName("the nightly script finishes and records its report after SIGTERM, then exits")
+  @DisplayName("After SIGTERM, the nightly script finishes and records its report, and then exits")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU date and setsid")
   void nightlyFinishes() throws Exception {
     assertEquals(List.of(report("03-28", 1), "finished"), lead(1, "kill -TERM 0", "03-28 02:00"));
@@ -233,7 +235,7 @@ class RecipesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"kill -KILL 0", "exit 3"})
-  @DisplayName("the nightly script of the next leader repeats a report that was killed or failed")
+  @DisplayName("The nightly script of the next leader repeats a report that was killed or failed")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU date and setsid")
   void nightlyRepeats(String ending) throws Exception {
     assertEquals(List.of(report("03-28", 1), "failed"), lead(1, ending, "03-28 02:00"));
@@ -272,7 +274,9 @@ class RecipesTest {
   }
 
   @Test
-  @DisplayName("systemd has nothing to say of its units, which go on when a member cannot start")
+  @DisplayName(
+      "The manual's systemd units pass systemd-analyze verify, and keep restarting a member that"
+          + " cannot start")
   void units() throws Exception {
     List<String> units = texts("ini", "", examples("systemd", ".service"));
     for (String unit : units) {
@@ -291,7 +295,7 @@ class RecipesTest {
   @ParameterizedTest
   @CsvSource({"ini, Environment=", "yaml, '- '"})
   @DisplayName(
-      "the variables of the unit and of the Compose file for a Java program start a member")
+      "The environment variables in the manual's systemd unit and Compose file start a member")
   void variables(String language, String prefix) throws IOException {
     String address = FreePorts.nextAddress();
     String unused = FreePorts.nextAddress();
@@ -318,7 +322,8 @@ class RecipesTest {
   }
 
   @Test
-  @DisplayName("the steps that switch TLS on keep a leader, except while the leader restarts")
+  @DisplayName(
+      "The documented steps for enabling TLS keep a leader, except while the leader restarts")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh and openssl")
   void switchToTls() throws Exception {
     run(Files.readString(EXAMPLES.resolve("tls/certificates.sh")));
@@ -368,7 +373,8 @@ class RecipesTest {
   }
 
   @Test
-  @DisplayName("manifests keep the schema of Kubernetes, which knows no other field")
+  @DisplayName(
+      "The manual's Kubernetes manifests match the Kubernetes schema, and have no unknown fields")
   void manifests() throws Exception {
     List<String> manifests = allManifests();
     assertTrue(manifests.size() > 0, "the pages show no manifest");
@@ -378,7 +384,9 @@ class RecipesTest {
   }
 
   @Test
-  @DisplayName("no manifest lets a proxy bring remote callers to a member's loopback")
+  @DisplayName(
+      "No manifest in the manual lets a proxy make remote callers appear as loopback callers to a"
+          + " member")
   void proxies() throws Exception {
     List<String> workloads =
         allManifests().stream().filter(text -> text.contains("\n  template:\n")).toList();
@@ -396,7 +404,9 @@ class RecipesTest {
   }
 
   @Test
-  @DisplayName("all manifests of replicas have one group, so that each can replace another")
+  @DisplayName(
+      "All replica manifests in the manual use the same group, so that each manifest can replace"
+          + " another")
   void sameGroup() throws IOException {
     List<String> replicas =
         allManifests().stream()

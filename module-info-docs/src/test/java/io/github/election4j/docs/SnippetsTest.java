@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Each block that is marked {@code java} and nothing else. A note behind that word, such as {@code
  * java curator}, says whose code it is if it is not for this library.
  */
-@DisplayName("The Java of the pages")
+@DisplayName("The Java snippets in the documentation")
 @Tag("thorough")
 class SnippetsTest {
 
@@ -60,7 +60,7 @@ class SnippetsTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("compiles, and so does that in the comments of the API")
+  @DisplayName("The Java snippets in the documentation and in the API's Javadoc compile")
   void compiles() throws IOException {
     List<String> snippets = new ArrayList<>();
     MarkdownBlock.all("java").stream()

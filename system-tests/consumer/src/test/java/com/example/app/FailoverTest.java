@@ -14,11 +14,13 @@ import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("In a unit test of a module, a cluster in memory")
+@DisplayName("An in-memory cluster in the unit test of an application module")
 class FailoverTest {
 
   @Test
-  @DisplayName("has another leader when the first is cut off")
+  @DisplayName(
+      "An in-memory cluster on the module path elects another leader when the first leader is"
+          + " isolated")
   void anotherMemberTakesOver() throws Exception {
     assertEquals("com.example.app", getClass().getModule().getName(), "not on the module path");
     try (InMemoryCluster cluster = InMemoryCluster.of(3)) {

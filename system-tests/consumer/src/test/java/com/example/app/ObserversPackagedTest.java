@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing in the program or its options names them. */
-@DisplayName("The observers that are among the jars")
+@DisplayName("The packaged JMX and JFR observers")
 class ObserversPackagedTest {
 
   private static final String PROGRAM =
@@ -44,7 +44,9 @@ class ObserversPackagedTest {
       """;
 
   @Test
-  @DisplayName("show a member as a bean, and record it")
+  @DisplayName(
+      "With their jars on the class path, the observers register a member as an MBean and record"
+          + " its JFR events")
   void observe(@TempDir Path folder) throws Exception {
     Path program = Files.writeString(folder.resolve("Program.java"), PROGRAM);
     Path recording = folder.resolve("recording.jfr");

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DisplayName;
 
-@DisplayName("A vote store of the application's own, tried by the published test kit:")
+@DisplayName("An application's own vote store, tested with the published test kit")
 class OwnVoteStoreTest extends VoteStoreContract {
 
   @Override

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** What stands in the staging folder is what everybody will get, for ever. */
-@DisplayName("Of the staged files")
+@DisplayName("The staged release files")
 class StagedFilesTest {
 
   private static final Path STAGED = Path.of(System.getProperty("staged"));
@@ -45,7 +45,9 @@ class StagedFilesTest {
   private static final Pattern MAIL = Pattern.compile("[\\w.-]+@[\\w.-]+\\.[a-z]{2,}");
 
   @Test
-  @DisplayName("the artifacts are those that the BOM names, and each has what is asked of it")
+  @DisplayName(
+      "The staged artifacts are exactly those in the BOM, and each has its jar, sources, Javadoc"
+          + " and SBOM")
   void complete() throws IOException {
     Set<String> managed =
         MANAGED.matcher(pom(BOM)).results().map(named -> named.group(1)).collect(toTreeSet());
@@ -61,7 +63,8 @@ class StagedFilesTest {
   }
 
   @Test
-  @DisplayName("each POM says what a repository asks for, and nothing of the build")
+  @DisplayName(
+      "Each staged POM has the metadata that a repository requires, and no build configuration")
   void poms() throws IOException {
     for (String artifact : artifacts()) {
       String pom = pom(artifact);
@@ -80,7 +83,9 @@ class StagedFilesTest {
   }
 
   @Test
-  @DisplayName("no POM brings another group along, and only the starter expects one")
+  @DisplayName(
+      "No staged POM has a transitive third-party dependency, and only the starter has provided"
+          + " dependencies")
   void noDependencies() throws IOException {
     Set<String> expecting = new TreeSet<>();
     for (String artifact : artifacts()) {
@@ -95,7 +100,7 @@ class StagedFilesTest {
   }
 
   @Test
-  @DisplayName("each jar holds the licence and the notice")
+  @DisplayName("Each staged jar contains the licence and the notice")
   void licences() throws IOException {
     for (Path jar : files(".jar")) {
       Set<String> entries = new TreeSet<>();
@@ -106,7 +111,7 @@ class StagedFilesTest {
   }
 
   @Test
-  @DisplayName("the manifest of each library has the version")
+  @DisplayName("The manifest of each staged library contains the version")
   void versions() throws IOException {
     for (String artifact : artifacts()) {
       if (!artifact.equals(BOM)) {
@@ -121,7 +126,7 @@ class StagedFilesTest {
   }
 
   @Test
-  @DisplayName("the command tells its version on the class path")
+  @DisplayName("The staged command prints its version when it runs on the class path")
   void commandVersion() throws Exception {
     List<String> jars =
         Stream.of("election-cli", "election-api", "election-core", "election-transport-socket")
@@ -140,7 +145,9 @@ class StagedFilesTest {
   }
 
   @Test
-  @DisplayName("none names a folder of the machine that made it: of the build, the user or the JDK")
+  @DisplayName(
+      "No staged file contains the build directory, the user's home directory or the JDK's"
+          + " directory")
   void noMachine() throws IOException {
     List<String> own = new ArrayList<>(List.of(System.getProperty("staged.made.in")));
     own.add(System.getProperty("user.home") + "/");
@@ -161,7 +168,7 @@ class StagedFilesTest {
   }
 
   @Test
-  @DisplayName("those that are read by machines name nobody by a mail address")
+  @DisplayName("No staged POM or JSON file contains a personal email address")
   void nobody() throws IOException {
     for (Path file : Stream.concat(files(".pom").stream(), files(".json").stream()).toList()) {
       List<String> addresses =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The folder of jars holds the application and what it needs to run, as Maven resolved it. */
-@DisplayName("The packaged application elects leaders over the published transport and its own")
+@DisplayName("The packaged application, with the socket transport and with its own transport")
 class WaysToRunPackagedTest {
 
   static final Path TOOLS = Path.of(System.getProperty("java.home"), "bin");
@@ -35,26 +35,26 @@ class WaysToRunPackagedTest {
       "io.github.election4j.core,io.github.election4j.transport.socket";
 
   @Test
-  @DisplayName("on the module path")
+  @DisplayName("The packaged application elects a leader on the module path")
   void modulePath() throws Exception {
     elects(
         TOOLS, "--module-path", JARS, "--add-modules", PROVIDERS, "--module", MODULE + "/" + MAIN);
   }
 
   @Test
-  @DisplayName("on the class path")
+  @DisplayName("The packaged application elects a leader on the class path")
   void classPath() throws Exception {
     elects(TOOLS, "--class-path", ALL_JARS, MAIN);
   }
 
   @Test
-  @DisplayName("as one jar, in which the files of services are merged")
+  @DisplayName("The packaged application elects a leader as a single jar with merged service files")
   void oneJar() throws Exception {
     elects(TOOLS, "--class-path", TARGET.resolve("one.jar").toString(), MAIN);
   }
 
   @Test
-  @DisplayName("linked into an image")
+  @DisplayName("The packaged application elects a leader in a jlink image")
   void image(@TempDir Path folder) throws Exception {
     String image = folder.resolve("image").toString();
     run(

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@DisplayName("A relay of the safety judge")
+@DisplayName("The TCP relay of the safety judge")
 @Timeout(60)
 class RelayTest {
 
@@ -57,7 +57,7 @@ class RelayTest {
   }
 
   @Test
-  @DisplayName("holds the bytes of a stalled direction, and delivers them later")
+  @DisplayName("The relay holds back the bytes of a stalled direction, and delivers them later")
   void stall() throws IOException {
     outbound.set(Link.Mode.STALLED, Duration.ZERO);
     client.getOutputStream().write(1);
@@ -69,7 +69,7 @@ class RelayTest {
   }
 
   @Test
-  @DisplayName("lets neither bytes nor the end of a connection cross a dropping link")
+  @DisplayName("A relay that drops traffic forwards neither bytes nor the closing of a connection")
   void drop() throws IOException {
     outbound.set(Link.Mode.DROPPING, Duration.ZERO);
     client.getOutputStream().write(1);
@@ -79,7 +79,7 @@ class RelayTest {
   }
 
   @Test
-  @DisplayName("resets both ends")
+  @DisplayName("Resetting the relay's connections disconnects both the client and the server")
   void reset() {
     relay.resetConnections();
     assertEnded(client);

@@ -22,7 +22,9 @@ class SafetyCheckerTest {
   private final History history = new History(List.of("g", "h"));
 
   @Test
-  @DisplayName("accepts leaderships that follow each other, and those of different groups")
+  @DisplayName(
+      "The safety checker accepts consecutive leaderships, and overlapping leaderships of"
+          + " different groups")
   void succession() {
     active(A, 1, 100, 101, 50);
     elected(B, 2, 140, "b", "c");
@@ -33,7 +35,8 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("finds two active leaders, in whatever order their reports come")
+  @DisplayName(
+      "The safety checker detects two active leaders, regardless of the order of their reports")
   void overlap() {
     active(B, 2, 150, 151, 50);
     active(A, 1, 100, 101, 50);
@@ -42,7 +45,8 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("draws no conclusion from a sample that was paused")
+  @DisplayName(
+      "The safety checker reports no violation for a sample during which the process was paused")
   void pausedSample() {
     active(A, 1, 100, 900, 50);
     elected(B, 2, 20, "b", "c");
@@ -51,7 +55,9 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("finds an overlap across a term whose only sample was paused")
+  @DisplayName(
+      "The safety checker detects overlapping leaders even if the term between them has only a"
+          + " paused sample")
   void overlapAcrossTerm() {
     active(A, 1, 200, 201, 1);
     active(B, 2, 100, 900, 1);
@@ -60,21 +66,23 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("finds a lease that reaches into the next leadership")
+  @DisplayName("The safety checker detects a lease that extends into the next leadership")
   void leaseTooLong() {
     leaseIntoNextLeadership("b", "c");
     assertFinds(Kind.LEASE_TOO_LONG);
   }
 
   @Test
-  @DisplayName("lets a leader give up its lease by voting for its successor")
+  @DisplayName(
+      "The safety checker accepts that a leader gives up its lease by voting for its successor")
   void leaseEndedByVote() {
     leaseIntoNextLeadership("a", "b");
     assertFinds();
   }
 
   @Test
-  @DisplayName("lets a leader give up its lease by a hand-over, in the reported terms only")
+  @DisplayName(
+      "The safety checker accepts that a hand-over ends a lease, but only in the reported terms")
   void leaseEndedByHandOver() {
     leaseIntoNextLeadership("b", "c");
     report(A, new Report.HandOver("g", 1, Long.MAX_VALUE));
@@ -84,7 +92,7 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("finds two leaders of one term, even if neither was active")
+  @DisplayName("The safety checker detects two leaders of one term, even if neither was active")
   void twoLeadersInTerm() {
     elected(A, 1, 100, "a", "c");
     elected(B, 1, 900, "b", "c");
@@ -92,7 +100,7 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("finds a term that a member leads again after a restart")
+  @DisplayName("The safety checker detects a member that leads the same term again after a restart")
   void termLedTwice() {
     active(A, 1, 100, 101, 50);
     active(RESTARTED_A, 1, 1_100, 1_101, 50);
@@ -100,7 +108,7 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("finds a term that goes back in a running process")
+  @DisplayName("The safety checker detects a term that decreases in a running process")
   void termGoesBack() {
     report(A, new Report.RoleChanged("g", 5));
     report(A, new Report.RoleChanged("g", 4));
@@ -108,7 +116,7 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("finds a vote that a restart has lost")
+  @DisplayName("The safety checker detects a vote that was lost in a restart")
   void voteLost() {
     elected(B, 5, 100, "a", "b");
     report(RESTARTED_A, new Report.Started("g", 4));
@@ -116,7 +124,9 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("accepts the loss of a term that may not have been written, and later votes")
+  @DisplayName(
+      "The safety checker accepts that a restart loses a term that may not have been written, and"
+          + " accepts later votes")
   void unwrittenTermLost() {
     report(A, new Report.RoleChanged("g", 5));
     report(RESTARTED_A, new Report.Started("g", 4));
@@ -125,7 +135,7 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("finds a member that has failed")
+  @DisplayName("The safety checker reports a member that has failed")
   void memberFailed() {
     report(A, new Report.Failed("g"));
     assertFinds(Kind.MEMBER_FAILED);

@@ -16,17 +16,17 @@ import org.junit.jupiter.api.condition.OS;
 
 @Tag("thorough")
 @EnabledOnOs(OS.LINUX)
-@DisplayName("Processes under seeded faults")
+@DisplayName("Real processes under seeded faults")
 class SafetyJudgeProcessTest {
 
   @Test
-  @DisplayName("stay safe with one election each")
+  @DisplayName("Processes with one election each violate no safety rule under seeded faults")
   void oneElection() throws Exception {
     judge(1);
   }
 
   @Test
-  @DisplayName("stay safe with 50 elections each")
+  @DisplayName("Processes with 50 elections each violate no safety rule under seeded faults")
   void fiftyElections() throws Exception {
     judge(50);
   }

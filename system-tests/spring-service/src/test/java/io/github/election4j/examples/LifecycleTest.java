@@ -43,7 +43,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tests share one cluster, because starting it takes longer than most of them. */
-@DisplayName("In three processes with the starter,")
+@DisplayName("Three processes with the Spring Boot starter")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
@@ -96,7 +96,7 @@ class LifecycleTest {
 
   @Test
   @Order(1)
-  @DisplayName("only a member whose application is ready leads")
+  @DisplayName("Only a member whose Spring application is ready becomes the leader")
   void leadsWhenReady() throws Exception {
     List<Call> starting = List.of(next(STARTUP), next(STARTUP), next(STARTUP));
     try {
@@ -121,7 +121,7 @@ class LifecycleTest {
 
   @Test
   @Order(2)
-  @DisplayName("a job that throws is logged and counted, and runs again")
+  @DisplayName("If a job throws, the failure is logged and counted, and the job runs again")
   void jobThrows() throws Exception {
     Call failed = next(JOB);
     failed.fail();
@@ -139,7 +139,7 @@ class LifecycleTest {
 
   @Test
   @Order(3)
-  @DisplayName("each member is live, and health and meters show the leader")
+  @DisplayName("Each member is live, and its health endpoint and meters report the leader")
   void healthAndMetrics() throws Exception {
     Call run = next(JOB);
     run.succeed();
@@ -159,7 +159,7 @@ class LifecycleTest {
 
   @Test
   @Order(4)
-  @DisplayName("a resignation lets the run finish, and no other run overlaps it")
+  @DisplayName("A resignation lets the running job finish, and no other run overlaps it")
   void resignation() throws Exception {
     Call run = next(JOB);
     ServiceProcess leader = services.get(run.member());
@@ -198,7 +198,7 @@ class LifecycleTest {
 
   @Test
   @Order(6)
-  @DisplayName("SIGTERM lets a run of 5 s finish on a virtual thread of Spring too")
+  @DisplayName("SIGTERM also lets a run of 5 s finish on a virtual thread of Spring's scheduler")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void shutdownDuringARunOnAVirtualThread() throws Exception {
     restartStopped();
@@ -265,7 +265,8 @@ class LifecycleTest {
 
   @Test
   @Order(7)
-  @DisplayName("SIGTERM during a request of 15 s delays the job by less than a second")
+  @DisplayName(
+      "SIGTERM to the leader during an HTTP request of 15 s delays the job by less than a second")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void shutdown() throws Exception {
     Duration limit = PERIOD.plusSeconds(1);

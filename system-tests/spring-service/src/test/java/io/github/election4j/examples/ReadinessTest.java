@@ -27,7 +27,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-@DisplayName("Among replicas with the starter and the page's properties,")
+@DisplayName("The readiness of replicas with the starter and the manual's properties")
 @Timeout(300)
 class ReadinessTest {
 
@@ -48,7 +48,8 @@ class ReadinessTest {
   }
 
   @Test
-  @DisplayName("an observer is up as the voters are")
+  @DisplayName(
+      "The readiness check of a replica is up whether the replica is an observer or a voter")
   void observer() throws Exception {
     String list = twoFreeAddresses();
     start(list, "0");
@@ -64,13 +65,15 @@ class ReadinessTest {
   }
 
   @Test
-  @DisplayName("a replica is down during its bootstrap wait")
+  @DisplayName("The readiness check of a replica is down while the replica waits to bootstrap")
   void waiting() throws Exception {
     assertChecks(503, start(twoFreeAddresses(), "10m"));
   }
 
   @Test
-  @DisplayName("a replica is up after its bootstrap wait if a listed process never answers")
+  @DisplayName(
+      "The readiness check of a replica is up after the bootstrap wait, even if a listed process"
+          + " never answers")
   void stalled() throws Exception {
     ConfigurableApplicationContext service = start(twoFreeAddresses(), "0");
     await(() -> election(service).namedCounters().byName().get("replica-stalled") == 1);

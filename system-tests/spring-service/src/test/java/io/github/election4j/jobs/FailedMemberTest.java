@@ -54,7 +54,9 @@ class FailedMemberTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"@daily", "-"})
-  @DisplayName("exits with 1 when its member fails, with or without a job")
+  @DisplayName(
+      "A service without a web server exits with status 1 when its member fails, with or without a"
+          + " job")
   void exits(String cron, @TempDir Path folder) throws Exception {
     int port = FreePorts.next();
     Process worker =

@@ -36,7 +36,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.core.NestedExceptionUtils;
 
-@DisplayName("A service with only jobs")
+@DisplayName("A Spring service that only runs jobs")
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class JobServiceTest {
 
@@ -53,7 +53,9 @@ class JobServiceTest {
   }
 
   @Test
-  @DisplayName("runs with AOT until SIGTERM, and commits before its beans are destroyed")
+  @DisplayName(
+      "An AOT-compiled service runs its job until SIGTERM, and the job commits before the beans"
+          + " are destroyed")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void transactionAtSigterm() throws Exception {
     Path classes = compileAheadOfTime();
@@ -64,7 +66,8 @@ class JobServiceTest {
   }
 
   @Test
-  @DisplayName("rolls a run back that is interrupted at the end of the grace")
+  @DisplayName(
+      "A job's transaction is rolled back if the job is interrupted at the end of the grace period")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void interruptedTransaction() throws Exception {
     assertStepsAroundSigterm(
@@ -155,7 +158,7 @@ class JobServiceTest {
 
   @ParameterizedTest
   @ValueSource(classes = {Reactive.class, Suspending.class})
-  @DisplayName("does not start with a reactive or suspending method")
+  @DisplayName("A service fails to start if a @LeaderScheduled method is reactive or suspending")
   void asynchronous(Class<?> jobs) {
     SpringApplicationBuilder application =
         new SpringApplicationBuilder(ElectionAutoConfiguration.class, jobs)

@@ -21,7 +21,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
-@DisplayName("A paused context")
+@DisplayName("Pausing a Spring context")
 @Timeout(120)
 class PauseTest {
 
@@ -30,7 +30,9 @@ class PauseTest {
       ClassUtils.hasMethod(ConfigurableApplicationContext.class, "pause");
 
   @Test
-  @DisplayName("has ended its task, and runs it again after the restart")
+  @DisplayName(
+      "Pausing a Spring context ends the leader's task, and restarting the context runs the task"
+          + " again")
   void pauseAndRestart() throws Exception {
     int port = FreePorts.next();
     BlockingQueue<String> steps = new LinkedBlockingQueue<>();

@@ -62,7 +62,9 @@ class RefreshTest {
   }
 
   @Test
-  @DisplayName("runs, follows each refresh of its schedule, and is listed by Actuator")
+  @DisplayName(
+      "A job in a @RefreshScope bean runs, follows each refresh of its schedule, and is listed by"
+          + " Actuator")
   void refreshes() throws Exception {
     Map<String, Object> values = new ConcurrentHashMap<>(Map.of("title", "one", "delay", "1h"));
     try (ConfigurableApplicationContext service =

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jms.core.JmsTemplate;
 
-@DisplayName("With ActiveMQ,")
+@DisplayName("The listener recipe with ActiveMQ")
 class JmsListenerTest extends ListenerContract {
 
   private final BrokerService broker = new BrokerService();

@@ -71,7 +71,9 @@ abstract class ListenerContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"resign", "close", "stop"})
-  @DisplayName("the next leader waits for the current message, and each message is handled once")
+  @DisplayName(
+      "With the listener recipe, the next leader waits for the current message, and each message"
+          + " is handled once")
   void handOver(String cause) throws Exception {
 
     String members =
@@ -118,7 +120,8 @@ abstract class ListenerContract {
   }
 
   @Test
-  @DisplayName("a container that is started on a follower leaves its message to the leader")
+  @DisplayName(
+      "A listener container that is started on a follower leaves its message to the leader")
   void startedOnAFollower() throws Exception {
     mayFinish.countDown();
     ConfigurableApplicationContext service = start("election.standalone=true");
@@ -133,7 +136,7 @@ abstract class ListenerContract {
   }
 
   @Test
-  @DisplayName("a message that outlasts the grace is delivered again")
+  @DisplayName("A message whose listener outlasts the grace period is delivered again")
   void cutShort() throws Exception {
     ConfigurableApplicationContext service =
         start("election.standalone=true", "election.task-grace=200ms");

@@ -13,11 +13,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.SmartLifecycle;
 
-@DisplayName("The recipe for listeners")
+@DisplayName("The listener recipe")
 class OrderListenerTest {
 
   @Test
-  @DisplayName("keeps listening if the member is elected while it refuses a message")
+  @DisplayName(
+      "The listener recipe keeps listening if the member is elected while the listener refuses a"
+          + " message")
   void electedDuringARefusal() {
     try (ManualElection election = new ManualElection("a")) {
       SmartLifecycle container = new ElectingContainer(election);

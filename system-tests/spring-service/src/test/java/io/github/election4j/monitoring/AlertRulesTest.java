@@ -41,7 +41,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-@DisplayName("The scrape of a stalled replica with TLS and a job")
+@DisplayName("The Prometheus scrape of a stalled replica with TLS and a job")
 class AlertRulesTest {
 
   private static final Path MANUAL = Path.of(System.getProperty("page")).getParent().getParent();
@@ -101,7 +101,9 @@ class AlertRulesTest {
   }
 
   @Test
-  @DisplayName("has each metric of the rules with a help text, and each label and label value")
+  @DisplayName(
+      "The Prometheus scrape contains each metric, label and label value that the alert rules use,"
+          + " with help texts")
   void rules() throws IOException {
     String rules = Files.readString(MANUAL.resolve("examples/prometheus/alerts.yaml"));
     List<MatchResult> expressions = find("(?m)^ +expr: (.*)$", rules);
@@ -121,7 +123,8 @@ class AlertRulesTest {
   }
 
   @Test
-  @DisplayName("has the replica's state, and the expiry of its certificate")
+  @DisplayName(
+      "The Prometheus scrape reports a stalled replica's state, and the expiry of its certificate")
   void values() {
     assertEquals(1, value("election_replica_stalled"));
     assertEquals(1, value("election_live"));
@@ -133,7 +136,7 @@ class AlertRulesTest {
   }
 
   @Test
-  @DisplayName("has each caution of the manual")
+  @DisplayName("The Prometheus scrape contains each risk warning that the manual lists")
   void cautions() throws IOException {
     String section = find("(?s)## Risk warnings.*?\n## ", page()).getFirst().group();
     List<MatchResult> cautions = find("(?m)^\\| `([a-z]+(?:-[a-z]+)+)` \\|", section);
@@ -142,7 +145,7 @@ class AlertRulesTest {
   }
 
   @Test
-  @DisplayName("has only meters that have a description and a row in the manual")
+  @DisplayName("Each meter of the election has a description, and is listed in the manual")
   void described() throws IOException {
     String page = page();
     for (Meter meter : service.getBean(MeterRegistry.class).getMeters()) {

@@ -25,7 +25,7 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-@DisplayName("Boot's health switches")
+@DisplayName("Spring Boot's properties that enable health indicators")
 class HealthSwitchesTest {
 
   private static final String NO_DEFAULTS = "management.health.defaults.enabled=false ";
@@ -54,7 +54,8 @@ class HealthSwitchesTest {
         NO_DEFAULTS + GROUP + "own.exclude[0]=electionVote | electionVote",
         NO_DEFAULTS + GROUP + "own.include=* | ''"
       })
-  @DisplayName("select the indicators")
+  @DisplayName(
+      "Spring Boot's health properties enable and disable the indicators election and electionVote")
   void select(String settings, String expected) {
     try (ConfigurableApplicationContext service = start(settings)) {
       assertEquals(
@@ -66,7 +67,8 @@ class HealthSwitchesTest {
   }
 
   @Test
-  @DisplayName("stop the start if a group lists an indicator whose own switch is off")
+  @DisplayName(
+      "The start fails if a health group includes an indicator that is explicitly disabled")
   void contradiction() {
     RuntimeException refusal =
         assertThrows(

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 class ElectionReadinessTest {
 
   @Test
-  @DisplayName("is down until there is a leader, and then stays up without one")
+  @DisplayName(
+      "A replica's readiness check is down until there is a leader, and then stays up even without"
+          + " a leader")
   void staysUp() throws IOException {
     Map<String, String> settings = Map.of("replicas", FreePorts.nextAddress());
     try (Election election = Election.builderFrom(settings, "").eligible(false).start()) {

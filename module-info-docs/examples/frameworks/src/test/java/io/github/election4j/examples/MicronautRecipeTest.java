@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 /**
  * Runs one member with Micronaut 4.10, calls the liveness check, and sends SIGTERM during a run.
  */
-@DisplayName("In a process that Micronaut.run starts,")
+@DisplayName("The Micronaut recipe, in a process that Micronaut.run starts")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
 class MicronautRecipeTest extends RecipeContract {
 
@@ -61,7 +61,9 @@ class MicronautRecipeTest extends RecipeContract {
   }
 
   @Test
-  @DisplayName("a member without an HTTP server runs its job, and SIGTERM lets that finish")
+  @DisplayName(
+      "A Micronaut application without an HTTP server runs its job, and SIGTERM lets the job"
+          + " finish")
   void withoutAServer() throws Exception {
     String classPath =
         Stream.of(CLASS_PATH.split(File.pathSeparator))

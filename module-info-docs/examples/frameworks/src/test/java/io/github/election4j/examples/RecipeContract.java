@@ -92,7 +92,9 @@ abstract class RecipeContract {
   }
 
   @Test
-  @DisplayName("variables override the file, the member is live, and SIGTERM lets its job finish")
+  @DisplayName(
+      "In a framework recipe, environment variables override the file, the member is live, and"
+          + " SIGTERM lets its job finish")
   void withAServer() throws Exception {
     // With these values the member would not lead, and its job would be interrupted.
     start("election.members=%s,b=127.0.0.1:%d\nelection.task-grace=1s".formatted(member, httpPort));
@@ -107,7 +109,9 @@ abstract class RecipeContract {
   }
 
   @Test
-  @DisplayName("a replica runs its job once it leads, and by default SIGTERM lets that finish")
+  @DisplayName(
+      "In a framework recipe, a replica runs its job once it leads, and by default SIGTERM lets"
+          + " the job finish")
   void replicaWithoutTaskGrace() throws Exception {
     String replicas = address + "," + peerAddress;
     variables.clear();
@@ -126,7 +130,8 @@ abstract class RecipeContract {
   }
 
   @Test
-  @DisplayName("a job that a hand-over interrupts leaves no row")
+  @DisplayName(
+      "In a framework recipe, a job that a hand-over interrupts leaves no row in the database")
   void interruptedJob() throws Exception {
     variables.put("ELECTION_TASK_GRACE", "200ms");
     start("");
@@ -150,7 +155,9 @@ abstract class RecipeContract {
   void assertStartedInOrder(String output) {}
 
   @Test
-  @DisplayName("a variable replaces the file's list, and eligible=false is honoured")
+  @DisplayName(
+      "In a framework recipe, an environment variable replaces the file's list of members, and"
+          + " eligible=false is honoured")
   void ineligible() throws Exception {
     start(
         "election.members[0]=%s\nelection.members[1]=b=127.0.0.1:%d\nelection.eligible=false"
@@ -162,7 +169,9 @@ abstract class RecipeContract {
   }
 
   @Test
-  @DisplayName("a text of one member below a list of two never gives a member that is alone")
+  @DisplayName(
+      "If the file sets one member and environment variables list two, a framework recipe never"
+          + " starts a cluster of one")
   void textBelowAList() throws Exception {
     variables.remove("ELECTION_MEMBERS");
     variables.put("ELECTION_MEMBERS_0_", member);
@@ -172,7 +181,9 @@ abstract class RecipeContract {
   }
 
   @Test
-  @DisplayName("a text of one member beside a list in one file stops the start")
+  @DisplayName(
+      "A framework recipe fails to start if one file sets the members both as a string and as a"
+          + " different indexed list")
   void textBesideAList() throws Exception {
     variables.remove("ELECTION_MEMBERS");
     start(
@@ -182,7 +193,9 @@ abstract class RecipeContract {
   }
 
   @Test
-  @DisplayName("a misspelt key or variable, and a gap in a list, stop the start")
+  @DisplayName(
+      "A framework recipe fails to start with a misspelt key or variable, or with a gap in an"
+          + " indexed list")
   void refusals() throws Exception {
     variables.remove("ELECTION_MEMBERS");
     variables.put("ELECTION_LEESE", "1s");

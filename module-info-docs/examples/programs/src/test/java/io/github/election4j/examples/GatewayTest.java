@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A gateway")
+@DisplayName("The gateway example")
 class GatewayTest {
 
   private static final String HOST = "127.0.0.1";
@@ -46,7 +46,9 @@ class GatewayTest {
   }
 
   @Test
-  @DisplayName("forwards to the leader, also after a hand-over and after the leader has stopped")
+  @DisplayName(
+      "The gateway forwards requests to the leader, even after a hand-over and after the leader"
+          + " has stopped")
   void forwards() throws Exception {
     List<Member> members = members();
     Map<String, URI> services = new HashMap<>();

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The process is member {@code a}; two more members live in the JVM of the test. */
-@DisplayName("A program in a process of its own leads until it ends; then another member leads:")
+@DisplayName("The example programs in separate processes")
 class ProcessesTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -58,7 +58,9 @@ class ProcessesTest {
   }
 
   @Test
-  @DisplayName("over HTTP, a module beside it, until SIGKILL")
+  @DisplayName(
+      "An example program leads over the HTTP transport module until SIGKILL, and then another"
+          + " member leads")
   void http() throws Exception {
     start(Consumer.class, "examples.http", "localhost:%d", true);
     try (Election voter = voter("http")) {
@@ -69,7 +71,9 @@ class ProcessesTest {
   }
 
   @Test
-  @DisplayName("over UDP, with parts that it closes in order on SIGTERM")
+  @DisplayName(
+      "An example program leads over UDP until SIGTERM, closes its components in order, and then"
+          + " another member leads")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void udp() throws Exception {
     start(Application.class, "examples.udp", "localhost:%d", true);
@@ -86,7 +90,9 @@ class ProcessesTest {
   }
 
   @Test
-  @DisplayName("over TCP, without modules, working on messages until SIGTERM")
+  @DisplayName(
+      "An example program on the class path consumes messages as leader over TCP until SIGTERM,"
+          + " and then another member leads")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void tcp() throws Exception {
     start(Consumer.class, "transport.socket", "localhost:%d", false);
@@ -99,7 +105,9 @@ class ProcessesTest {
 
   @ParameterizedTest
   @ValueSource(classes = {Consumer.class, Application.class})
-  @DisplayName("it exits with status 1 if its member fails, here as the copy of a running member")
+  @DisplayName(
+      "An example program exits with status 1 if its member fails because it is a copy of a"
+          + " running member")
   void failure(Class<?> program) throws Exception {
     chooseAddresses("localhost:%d");
     Path state = folder.resolve("original");

@@ -32,13 +32,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Of three members that run the same program")
+@DisplayName("The example programs in an in-memory cluster")
 class ProgramsTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @Test
-  @DisplayName("each message is worked on once, though the leader hands over meanwhile")
+  @DisplayName(
+      "The consumer example processes each message once, even if the leader hands over meanwhile")
   void consumer() throws Exception {
     int count = 1_000;
     BlockingQueue<String> messages = new LinkedBlockingQueue<>();
@@ -63,7 +64,8 @@ class ProgramsTest {
   }
 
   @Test
-  @DisplayName("the leader tells Prometheus how it does, a line for each number")
+  @DisplayName(
+      "The metrics example serves the leader's state to Prometheus, with one line for each metric")
   void metrics() throws Exception {
     try (InMemoryCluster cluster = InMemoryCluster.of(1)) {
       String id = cluster.awaitLeader(PATIENCE).id();

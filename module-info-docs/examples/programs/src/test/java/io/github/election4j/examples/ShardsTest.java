@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The program with shards")
+@DisplayName("The shards example")
 @Tag("thorough")
 class ShardsTest {
 
@@ -46,7 +46,9 @@ class ShardsTest {
   }
 
   @Test
-  @DisplayName("spreads them, replaces a machine, and adds and retires a shard")
+  @DisplayName(
+      "The shards example spreads shards over machines, replaces a machine, and adds and retires"
+          + " shards")
   void life() throws IOException {
     List<Member> all = members();
     machines.set(all.subList(0, 3));

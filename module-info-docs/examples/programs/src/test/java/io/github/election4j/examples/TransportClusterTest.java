@@ -206,7 +206,9 @@ class TransportClusterTest {
   }
 
   @Test
-  @DisplayName("repeats no finished job while each replica is replaced in turn")
+  @DisplayName(
+      "Over an example transport, no finished job is repeated while each replica is replaced in"
+          + " turn")
   void handOvers() {
     Schedule nightly = nightly();
     AtomicInteger runs = new AtomicInteger();
@@ -226,7 +228,8 @@ class TransportClusterTest {
   }
 
   @Test
-  @DisplayName("repeats the run of a replica that has crashed, in a later term")
+  @DisplayName(
+      "Over an example transport, the run of a crashed replica is repeated in a later term")
   void crash() {
     Schedule nightly = nightly();
     List<ScheduledRun> runs = new CopyOnWriteArrayList<>();
@@ -250,7 +253,9 @@ class TransportClusterTest {
   }
 
   @Test
-  @DisplayName("runs each of 2,000 jobs once, and keeps their records through a hand-over")
+  @DisplayName(
+      "Over an example transport, each of 2,000 jobs runs once, and the job records survive a"
+          + " hand-over")
   void manyJobs() throws Exception {
     Schedule nightly = nightly();
     AtomicInteger runs = new AtomicInteger();
@@ -269,7 +274,9 @@ class TransportClusterTest {
   }
 
   @Test
-  @DisplayName("has 20 elections at one address, and closes one without harm to the others")
+  @DisplayName(
+      "Over an example transport, 20 elections share one address, and closing one election does"
+          + " not affect the others")
   void manyElections() throws Exception {
     List<List<Election>> groups =
         IntStream.range(0, 20).mapToObj(group -> startPersistent("shard-" + group)).toList();
@@ -284,7 +291,7 @@ class TransportClusterTest {
   }
 
   @Test
-  @DisplayName("answers the command's status, health, members and resign")
+  @DisplayName("The commands status, health, members and resign work over an example transport")
   void command() throws Exception {
     String leader = awaitLeader(startPersistent("default")).status().memberId();
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  *   <li>In a copy of the example without the fence, the same check finds a repeated period.
  * </ul>
  */
-@DisplayName("Three processes of the example with PostgreSQL")
+@DisplayName("The PostgreSQL example with three worker processes")
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(
     named = Server.BIN,
@@ -73,7 +73,9 @@ class WorkerTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("record each period once, in the order of the terms, whatever happens to leaders")
+  @DisplayName(
+      "The PostgreSQL workers record each period once and in term order, although leaders are"
+          + " killed, frozen or resign")
   void faults(Kind kind) throws Exception {
     try (Trial trial = new Trial(server, kind, folder)) {
       trial.start();
@@ -98,7 +100,9 @@ class WorkerTest {
   }
 
   @Test
-  @DisplayName("send the outbox while a long report holds its own row of the fence")
+  @DisplayName(
+      "The PostgreSQL workers keep sending the outbox while a long report locks its own row of the"
+          + " fence table")
   void longReport() throws Exception {
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
       trial.start();
@@ -110,7 +114,8 @@ class WorkerTest {
   }
 
   @Test
-  @DisplayName("go on with another leader if the database locks the leader out")
+  @DisplayName(
+      "The PostgreSQL workers continue with another leader if the database locks the leader out")
   void lockedOut() throws Exception {
     try (Trial trial = new Trial(server, Kind.REPLICAS, folder)) {
       trial.start();
@@ -124,7 +129,7 @@ class WorkerTest {
   }
 
   @Test
-  @DisplayName("roll back the transaction of a leader that is interrupted")
+  @DisplayName("The transaction of a PostgreSQL worker is rolled back if its job is interrupted")
   void interrupted() throws Exception {
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
       trial.start();
@@ -136,7 +141,7 @@ class WorkerTest {
   }
 
   @Test
-  @DisplayName("record a period twice if the fence is taken out")
+  @DisplayName("Without the fencing check, the PostgreSQL workers record a period twice")
   void withoutFence() throws Exception {
     compileWithoutFence();
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
@@ -161,7 +166,9 @@ class WorkerTest {
   }
 
   @Test
-  @DisplayName("write nothing below the fence of an earlier cluster, and catch up after its reset")
+  @DisplayName(
+      "The PostgreSQL workers write nothing while the fence has an earlier cluster's higher term,"
+          + " and catch up after its reset")
   void createdAgain() throws Exception {
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
       trial.database.execute("UPDATE fence SET term = 1099511627776");
@@ -185,7 +192,7 @@ class WorkerTest {
   }
 
   @Test
-  @DisplayName("exit with status 1 when their member has failed")
+  @DisplayName("A PostgreSQL worker exits with status 1 when its member has failed")
   void failedMember() throws Exception {
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
       trial.start();

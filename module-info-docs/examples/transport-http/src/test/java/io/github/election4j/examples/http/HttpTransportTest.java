@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The build sets the environment variable with the secret. */
-@DisplayName("The transport over HTTP keeps the contract of a ByteTransport")
+@DisplayName("The HTTP transport meets the ByteTransport contract")
 class HttpTransportTest extends ByteTransportContract {
 
   @Override
@@ -35,7 +35,9 @@ class HttpTransportTest extends ByteTransportContract {
   }
 
   @Test
-  @DisplayName("It refuses a request without the secret, and leaves the application's routes alone")
+  @DisplayName(
+      "The HTTP transport refuses a request without the secret, and does not affect the"
+          + " application's routes")
   void sharedServer() throws Exception {
     HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     server.createContext(

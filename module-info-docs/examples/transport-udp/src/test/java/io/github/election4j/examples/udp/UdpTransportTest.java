@@ -9,7 +9,7 @@ import io.github.election4j.testkit.ByteTransportContract;
 import io.github.election4j.testkit.FreePorts;
 import org.junit.jupiter.api.DisplayName;
 
-@DisplayName("The transport over UDP keeps the contract of a ByteTransport")
+@DisplayName("The UDP transport meets the ByteTransport contract")
 class UdpTransportTest extends ByteTransportContract {
 
   @Override
