@@ -10,8 +10,8 @@ package io.github.election4j;
  * <p>The votes decide an election and its term immediately. However, voters may still be committed
  * to the previous leader's lease, which means that they do not help any other member become active
  * until the lease duration has passed. {@link #WHEN_EXCLUSIVE} waits for these commitments to end,
- * and is the recommended choice. {@link #WHEN_ELECTED} avoids the wait;
- * choose it only if every system that the leader writes to rejects an old term.
+ * and is the recommended choice. {@link #WHEN_ELECTED} avoids the wait; choose it only if every
+ * system that the leader writes to rejects an old term.
  *
  * @since 0.1
  */

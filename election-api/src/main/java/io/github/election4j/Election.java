@@ -185,24 +185,30 @@ public interface Election extends AutoCloseable {
    *   <li>Different jobs do not wait for each other, and runs under the same name never overlap on
    *       a member, even after the job was closed and registered again.
    *   <li>If a tick passes while no leader is active, or while the previous run is still in
-   *       progress, the job runs late. Several missed ticks result in a single run. If the job is new or its schedule has changed, ticks from before this call are not run, except for a new job with {@link Schedule#atLeastOnceWithin}.
-   *   <li>A hand-over waits for the runs in progress. Meanwhile, this member keeps running the jobs that are known to be short, and leaves the ticks of the other jobs to the next leader. Runs are interrupted after
-   *       nine tenths of the {@linkplain ElectionBuilder#taskGrace task grace period}, which
-   *       defaults to 15 s for scheduled jobs.
+   *       progress, the job runs late. Several missed ticks result in a single run. If the job is
+   *       new or its schedule has changed, ticks from before this call are not run, except for a
+   *       new job with {@link Schedule#atLeastOnceWithin}.
+   *   <li>A hand-over waits for the runs in progress. Meanwhile, this member keeps running the jobs
+   *       that are known to be short, and leaves the ticks of the other jobs to the next leader.
+   *       Runs are interrupted after nine tenths of the {@linkplain ElectionBuilder#taskGrace task
+   *       grace period}, which defaults to 15 s for scheduled jobs.
    *   <li>If the lease is lost, the run is interrupted immediately.
    *   <li>The next leader logs a warning for each run that was interrupted or whose process
    *       crashed. It repeats the run only with {@link Schedule#atLeastOnceWithin}.
    *   <li>If a run throws, the exception is logged at ERROR and counted in {@link #tasks()}, and
    *       the schedule continues. If the function of the schedule throws, it is called again after
    *       a delay.
-   *   <li>A run is <em>stuck</em> once it has taken at least 20 s, longer than the job's period, and five times as long as the job's earlier runs. The member then logs one warning, and reports the job in {@link #health()}.
+   *   <li>A run is <em>stuck</em> once it has taken at least 20 s, longer than the job's period,
+   *       and five times as long as the job's earlier runs. The member then logs one warning, and
+   *       reports the job in {@link #health()}.
    * </ul>
    *
    * <p>The members keep one record for each job in memory, which {@link #jobs()} returns. A
-   * majority holds the record of a tick before its run starts. Therefore, as long as a majority of the voters retains these records, a tick starts at most once, and no tick is lost without a warning. Use {@link
-   * ScheduledRun#scheduledTime()} as an idempotency key if a duplicate run would do harm even after
-   * a restart of all members. Members with a state directory also save their records, so that a
-   * finished run is remembered after such a restart.
+   * majority holds the record of a tick before its run starts. Therefore, as long as a majority of
+   * the voters retains these records, a tick starts at most once, and no tick is lost without a
+   * warning. Use {@link ScheduledRun#scheduledTime()} as an idempotency key if a duplicate run
+   * would do harm even after a restart of all members. Members with a state directory also save
+   * their records, so that a finished run is remembered after such a restart.
    *
    * @param name identifies the job in the log and in {@link #health()}; 1 to 256 characters, and
    *     unique among the scheduled jobs of this election. An election can have up to 10,000
@@ -294,7 +300,10 @@ public interface Election extends AutoCloseable {
    * of an enclosing task interrupts the job immediately, so close the election before the
    * registration.
    *
-   * <p><b>With the name of a {@linkplain #schedule scheduled job},</b> the call is a manual run of the scheduled job. The call returns false if the scheduled job is running, or if its tick is due and about to start. Otherwise the manual run has the grace period of the scheduled job, delays the next scheduled run, and appears in {@link #jobs()}.
+   * <p><b>With the name of a {@linkplain #schedule scheduled job},</b> the call is a manual run of
+   * the scheduled job. The call returns false if the scheduled job is running, or if its tick is
+   * due and about to start. Otherwise the manual run has the grace period of the scheduled job,
+   * delays the next scheduled run, and appears in {@link #jobs()}.
    *
    * <p>Calls with other names may be concurrent. A nested call is part of the enclosing job, so it
    * runs even during a hand-over. The library never interrupts the thread on behalf of this job
@@ -408,9 +417,11 @@ public interface Election extends AutoCloseable {
   ElectionStatus status();
 
   /**
-   * Returns the scheduled jobs of the cluster, with their next ticks and their latest runs. This method works on every member, even on a member that has no jobs itself, because the leader sends its records to all members. The records may be about a second old. A job that is no longer scheduled anywhere
-   * is removed no later than one day after its next tick. Never blocks or throws, even after {@link
-   * #close()}.
+   * Returns the scheduled jobs of the cluster, with their next ticks and their latest runs. This
+   * method works on every member, even on a member that has no jobs itself, because the leader
+   * sends its records to all members. The records may be about a second old. A job that is no
+   * longer scheduled anywhere is removed no later than one day after its next tick. Never blocks or
+   * throws, even after {@link #close()}.
    *
    * @return the jobs, sorted by name; unmodifiable
    */
@@ -419,8 +430,8 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns the status of this member's tasks, which includes whether any task has failed or hangs. Never blocks or throws,
-   * even after {@link #close()}.
+   * Returns the status of this member's tasks, which includes whether any task has failed or hangs.
+   * Never blocks or throws, even after {@link #close()}.
    *
    * @return the status of the tasks
    */
@@ -473,7 +484,9 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns whether this member may currently lead. A member is ineligible if the application has
-   * passed false to {@link #eligible}, while one of its tasks hangs, and during the delay that {@link OnFailure#resign()} imposes after a task has failed. This method is a volatile read that never blocks or throws.
+   * passed false to {@link #eligible}, while one of its tasks hangs, and during the delay that
+   * {@link OnFailure#resign()} imposes after a task has failed. This method is a volatile read that
+   * never blocks or throws.
    *
    * @return whether this member is eligible, regardless of its priority; false after {@link
    *     #close()}

@@ -195,8 +195,9 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the name of the cluster. Members reject messages from other groups, so a wrong address cannot connect two clusters. Elections of different groups can share a process, an address and a
-   * state directory.
+   * Sets the name of the cluster. Members reject messages from other groups, so a wrong address
+   * cannot connect two clusters. Elections of different groups can share a process, an address and
+   * a state directory.
    *
    * @param group the name, with the same syntax as a member id; default {@code default}
    * @return this builder
@@ -237,8 +238,8 @@ public final class ElectionBuilder {
 
   /**
    * Sets how long {@link Election#close()} may take in total. A replica whose vote the other
-   * members still need may take longer, by up to the duration of one failover, which is 7 s with the
-   * default timeouts.
+   * members still need may take longer, by up to the duration of one failover, which is 7 s with
+   * the default timeouts.
    *
    * @param timeout at least one and a half times the task grace period, and at most 90 minutes. If
    *     the grace period is not set, it is lowered as necessary. The default is 2 s, or 22.5 s
@@ -291,10 +292,10 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Runs tasks and listeners on platform threads instead of virtual threads. Use this option for CPU-bound
-   * code and for code that pins its carrier thread (files, native code): a few such tasks can
-   * starve all virtual threads of the process. Each running task and each listener then takes about
-   * a megabyte of address space. With either kind of thread, the lease does not depend on the
+   * Runs tasks and listeners on platform threads instead of virtual threads. Use this option for
+   * CPU-bound code and for code that pins its carrier thread (files, native code): a few such tasks
+   * can starve all virtual threads of the process. Each running task and each listener then takes
+   * about a megabyte of address space. With either kind of thread, the lease does not depend on the
    * threads of tasks and listeners.
    *
    * @return this builder
@@ -750,7 +751,8 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets a function that rewrites the messages in the member's log and health. The Spring starter uses it so that the messages refer to the starter's own property names.
+   * Sets a function that rewrites the messages in the member's log and health. The Spring starter
+   * uses it so that the messages refer to the starter's own property names.
    *
    * @param rewrite receives each message and returns its replacement; must return quickly
    * @return this builder

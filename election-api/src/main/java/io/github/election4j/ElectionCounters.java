@@ -94,7 +94,8 @@ public record ElectionCounters(
     /** Another member won, or started a later term. */
     OVERTAKEN,
     /**
-     * The election was over before the candidate's own vote was on disk: this member's disk is slower than the disks of the other members.
+     * The election was over before the candidate's own vote was on disk: this member's disk is
+     * slower than the disks of the other members.
      */
     BEFORE_OWN_VOTE,
     /** The candidate was reset, suspended or closed, or failed; or its configuration changed. */
@@ -214,9 +215,9 @@ public record ElectionCounters(
    *
    * @param refusedRequests refused requests that no correct member sends: from a copied process, a
    *     wiped disk or an attacker, for example
-   * @param refusedReplies refused replies that no correct member sends, with the reason {@link Refusal#OTHER_SPEAKER},
-   *     {@link Refusal#OTHER_FOUNDERS}, {@link Refusal#OTHER_DISK}, {@link Refusal#EARLIER_START}
-   *     or {@link Refusal#IMPLAUSIBLE}
+   * @param refusedReplies refused replies that no correct member sends, with the reason {@link
+   *     Refusal#OTHER_SPEAKER}, {@link Refusal#OTHER_FOUNDERS}, {@link Refusal#OTHER_DISK}, {@link
+   *     Refusal#EARLIER_START} or {@link Refusal#IMPLAUSIBLE}
    * @param evidence signs that a peer's process has ended, as seen by the transport
    * @param transport the counters of the transport, by their documented names, in display order:
    *     for example accepted connections, and refused connections by reason
@@ -249,7 +250,9 @@ public record ElectionCounters(
     OTHER_SPEAKER,
     /** The configuration does not contain the sender. */
     NO_MEMBER,
-    /** The sender has a different state directory from the directory in which its vote was stored. */
+    /**
+     * The sender has a different state directory from the directory in which its vote was stored.
+     */
     OTHER_DISK,
     /** A later process with the sender's id is already known. */
     EARLIER_START,

@@ -60,8 +60,9 @@ public record ElectionSettings(
    *     minElectionTimeout}, so that one lost heartbeat does not cause an election
    * @param minElectionTimeout the shortest time without a heartbeat after which a follower starts
    *     an election; until then the leader counts as alive
-   * @param maxElectionTimeout the longest time without a heartbeat after which a follower starts an election; more than {@code minElectionTimeout}, because
-   *     each wait is chosen at random between the two (Raft 5.2)
+   * @param maxElectionTimeout the longest time without a heartbeat after which a follower starts an
+   *     election; more than {@code minElectionTimeout}, because each wait is chosen at random
+   *     between the two (Raft 5.2)
    * @param rpcTimeout how long one request may take; at most {@code minElectionTimeout}
    * @since 0.1
    */
@@ -72,9 +73,10 @@ public record ElectionSettings(
       Duration rpcTimeout) {
 
     /**
-     * The preset for members in one data centre, on machines that are not overloaded. The heartbeat interval is 50 ms, and the election timeout is 150 to 300 ms, as in the Raft paper (5.6, 9.3). A leader
-     * tolerates a delay of about 70 ms. With {@link ElectionBuilder#stretchUpTo(Duration)} the
-     * timeouts grow when longer delays occur.
+     * The preset for members in one data centre, on machines that are not overloaded. The heartbeat
+     * interval is 50 ms, and the election timeout is 150 to 300 ms, as in the Raft paper (5.6,
+     * 9.3). A leader tolerates a delay of about 70 ms. With {@link
+     * ElectionBuilder#stretchUpTo(Duration)} the timeouts grow when longer delays occur.
      */
     public static final Timing LOCAL =
         new Timing(
@@ -85,8 +87,8 @@ public record ElectionSettings(
 
     /**
      * The preset for members on shared machines, or with long disk or garbage collection pauses.
-     * The heartbeat interval is 150 ms, and the election timeout is 500 to 1,000 ms. A leader tolerates a delay of about
-     * 250 ms.
+     * The heartbeat interval is 150 ms, and the election timeout is 500 to 1,000 ms. A leader
+     * tolerates a delay of about 250 ms.
      */
     public static final Timing SHARED =
         new Timing(
@@ -96,8 +98,9 @@ public record ElectionSettings(
             Duration.ofMillis(500));
 
     /**
-     * The preset for members in several regions. The heartbeat interval is 500 ms, and the election timeout is 2 to 4 s,
-     * which is at least ten round trips of 200 ms. A leader tolerates a delay of about 1.1 s.
+     * The preset for members in several regions. The heartbeat interval is 500 ms, and the election
+     * timeout is 2 to 4 s, which is at least ten round trips of 200 ms. A leader tolerates a delay
+     * of about 1.1 s.
      */
     public static final Timing WIDE =
         new Timing(
@@ -196,8 +199,8 @@ public record ElectionSettings(
    *     the lease is not released; 0 to 1 hour, at most two thirds of {@code closeTimeout}, so that
    *     tasks get the whole grace period when the member is closed
    * @param closeTimeout how long {@link Election#close()} may take in total; 1 ms to 90 minutes. A
-   *     replica whose vote the other members still need may take longer, by up to the duration of one
-   *     failover, which is 7 s by default
+   *     replica whose vote the other members still need may take longer, by up to the duration of
+   *     one failover, which is 7 s by default
    * @param onShutdown whether a shutdown hook closes the member when the JVM shuts down
    * @param allowAdmin which callers may send admin commands
    * @since 0.1

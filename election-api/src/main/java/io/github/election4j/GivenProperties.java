@@ -137,9 +137,12 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * Returns the errors in the properties, followed by the builder's errors, in which property keys replace the builder's names of the settings. Call this method after {@link #applyTo}, because a transport may have keys of its own.
+   * Returns the errors in the properties, followed by the builder's errors, in which property keys
+   * replace the builder's names of the settings. Call this method after {@link #applyTo}, because a
+   * transport may have keys of its own.
    *
-   * @param hasStorage whether the builder needs no further storage for the vote, which makes the key {@code state} optional
+   * @param hasStorage whether the builder needs no further storage for the vote, which makes the
+   *     key {@code state} optional
    */
   List<Fault> faultsWith(List<Fault> ofBuilder, boolean hasStorage) {
     List<Fault> all = new ArrayList<>(unknownKeys());

@@ -102,7 +102,10 @@ public record PeerStatus(
     FOUNDERS_DIFFER,
     /** Two processes have the same member id, and the earlier process still sends messages. */
     STALE_INCARNATION,
-    /** The peer or this member has a different state directory from the directory in which its vote was stored. */
+    /**
+     * The peer or this member has a different state directory from the directory in which its vote
+     * was stored.
+     */
     OTHER_DISK,
     /** One of the two members does not have the other in its configuration. */
     NOT_A_MEMBER,

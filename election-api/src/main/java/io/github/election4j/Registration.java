@@ -5,7 +5,8 @@
 package io.github.election4j;
 
 /**
- * A handle for a task, job, listener or supplier that is registered with an {@link Election}. Closing the handle ends the registration.
+ * A handle for a task, job, listener or supplier that is registered with an {@link Election}.
+ * Closing the handle ends the registration.
  *
  * @since 0.1
  */

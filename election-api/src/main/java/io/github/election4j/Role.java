@@ -32,9 +32,9 @@ public enum Role {
   /** The member is closed and takes no part in elections. This role is final. */
   CLOSED,
   /**
-   * The member has stopped because it could not continue safely: see {@link ElectionStatus#failure()}. This role
-   * is final, and does not change even after {@link Election#close()}. Fix the reported cause and
-   * restart the member.
+   * The member has stopped because it could not continue safely: see {@link
+   * ElectionStatus#failure()}. This role is final, and does not change even after {@link
+   * Election#close()}. Fix the reported cause and restart the member.
    */
   FAILED
 }

@@ -39,7 +39,8 @@
  *   <li>{@link Election#close close()} hands over the leadership and stops this member.
  * </ul>
  *
- * <p>{@link ElectionBuilder} has the settings. A task uses its {@link Leadership} to check whether it may continue, and to get its fencing token.
+ * <p>{@link ElectionBuilder} has the settings. A task uses its {@link Leadership} to check whether
+ * it may continue, and to get its fencing token.
  *
  * <h2>Terminology</h2>
  *
@@ -81,17 +82,23 @@
  * <p><b>Spelling.</b> Case, hyphens, dots and underscores are ignored in keys and in the prefix,
  * and the name of a builder method is also accepted as a key. It is an error if two spellings of
  * the same key have different values. Words such as {@code WIDE} may have any case, and switches
- * are {@code true} or {@code false}. The environment variables that Kubernetes sets for a
- * service, such as {@code ELECTION_PORT}, are skipped.
+ * are {@code true} or {@code false}. The environment variables that Kubernetes sets for a service,
+ * such as {@code ELECTION_PORT}, are skipped.
  *
  * <p><b>Lists.</b> Write {@code member}, {@code replicas} and {@code tls-pin} as one value, as a
- * YAML list, or with the indexed keys {@code member[0]}, {@code member[1]} and so on. In one
- * value, commas, spaces or line breaks separate the entries, and a list with several entries may end with a comma. Quotes or square brackets may enclose the list, and quotes may enclose each entry.
+ * YAML list, or with the indexed keys {@code member[0]}, {@code member[1]} and so on. In one value,
+ * commas, spaces or line breaks separate the entries, and a list with several entries may end with
+ * a comma. Quotes or square brackets may enclose the list, and quotes may enclose each entry.
  * Semicolons, empty entries and unpaired quotes are refused.
  *
- * <p>A list that looks truncated is refused too, because a member whose list contains only that member would form a cluster of its own. A list looks truncated if a comma follows its only entry, if its indexes have a gap, or if it is given both as one value and by indexed keys, with different entries. {@link
- * java.util.Properties} keeps only the last value of a repeated key, and the library cannot detect the lost values. Therefore do not repeat the key for each member. To continue a list on the next line, end the line with a backslash.
+ * <p>A list that looks truncated is refused too, because a member whose list contains only that
+ * member would form a cluster of its own. A list looks truncated if a comma follows its only entry,
+ * if its indexes have a gap, or if it is given both as one value and by indexed keys, with
+ * different entries. {@link java.util.Properties} keeps only the last value of a repeated key, and
+ * the library cannot detect the lost values. Therefore do not repeat the key for each member. To
+ * continue a list on the next line, end the line with a backslash.
  *
- * <p><b>Comments and paths.</b> A comment after a value is refused. A path that contains a semicolon or a placeholder such as {@code %i} is refused too, unless that path already exists.
+ * <p><b>Comments and paths.</b> A comment after a value is refused. A path that contains a
+ * semicolon or a placeholder such as {@code %i} is refused too, unless that path already exists.
  */
 package io.github.election4j;

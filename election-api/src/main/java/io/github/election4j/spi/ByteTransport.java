@@ -38,7 +38,8 @@ public interface ByteTransport extends TransportProvider {
   /**
    * Sends a request and waits for the reply. Each call has its own thread, which is usually a
    * virtual thread. The library interrupts that thread when the timeout has passed or the election
-   * closes. The method must also work without {@link #serve}, because the {@code election} command sends requests but serves none.
+   * closes. The method must also work without {@link #serve}, because the {@code election} command
+   * sends requests but serves none.
    *
    * @param address the receiver's address, as in the list of members. Resolve it in each call,
    *     because a host name can move to another machine
@@ -54,11 +55,14 @@ public interface ByteTransport extends TransportProvider {
    * arrive. The elections of a process that have the same address and the same {@linkplain #name
    * transport name} share one call of this method.
    *
-   * <p><b>Fail if another process already serves the address,</b> if the transport can detect this. Two processes with the same address act as the same member, so two leaders can be active.
+   * <p><b>Fail if another process already serves the address,</b> if the transport can detect this.
+   * Two processes with the same address act as the same member, so two leaders can be active.
    *
    * @param address this member's address
    * @param handler answers the requests. It may block, so give each request its own thread
-   * @return a handle whose {@code close} method stops serving and frees the address within a second; never null. The library closes the handle once, when the last election at the address closes
+   * @return a handle whose {@code close} method stops serving and frees the address within a
+   *     second; never null. The library closes the handle once, when the last election at the
+   *     address closes
    * @throws Exception if the address cannot be served
    */
   AutoCloseable serve(String address, Handler handler) throws Exception;
@@ -82,7 +86,8 @@ public interface ByteTransport extends TransportProvider {
   }
 
   /**
-   * Answers requests. Implemented by the library. A call blocks until the reply is ready. A member's request can take as long as a disk write, and an admin command can take seconds.
+   * Answers requests. Implemented by the library. A call blocks until the reply is ready. A
+   * member's request can take as long as a disk write, and an admin command can take seconds.
    *
    * @since 0.1
    */
@@ -90,7 +95,8 @@ public interface ByteTransport extends TransportProvider {
   interface Handler {
 
     /**
-     * Answers a request from an unauthenticated caller. Such a caller can pose as any member, so the receiving member logs one warning. The caller may not send admin commands.
+     * Answers a request from an unauthenticated caller. Such a caller can pose as any member, so
+     * the receiving member logs one warning. The caller may not send admin commands.
      *
      * @param request the received bytes; not null
      * @return as {@link #handle(byte[], Caller)}
@@ -121,7 +127,10 @@ public interface ByteTransport extends TransportProvider {
     private final boolean loopback;
     private final boolean operator;
 
-    /** Accepts the ids that the caller may use. Empty if the caller is not authenticated as a member. */
+    /**
+     * Accepts the ids that the caller may use. Empty if the caller is not authenticated as a
+     * member.
+     */
     private final Optional<Predicate<String>> memberIds;
 
     private Caller(
@@ -143,7 +152,8 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Returns a copy of this caller that is authenticated by a credential that all members share. Such a caller may use any member id.
+     * Returns a copy of this caller that is authenticated by a credential that all members share.
+     * Such a caller may use any member id.
      *
      * @return a new caller
      */
@@ -152,7 +162,8 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Returns a copy of this caller that is authenticated as the given member. Requests from this caller that state another member id are refused.
+     * Returns a copy of this caller that is authenticated as the given member. Requests from this
+     * caller that state another member id are refused.
      *
      * @param id the authenticated member id; not null
      * @return a new caller
@@ -162,8 +173,9 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Returns a copy of this caller that is authenticated as an operator. Such a caller may send admin commands to a member
-     * with {@code allow-admin tls}, whether or not this transport uses TLS.
+     * Returns a copy of this caller that is authenticated as an operator. Such a caller may send
+     * admin commands to a member with {@code allow-admin tls}, whether or not this transport uses
+     * TLS.
      *
      * @return a new caller
      */
@@ -172,8 +184,9 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Returns a copy of this caller that is marked as running on this machine. Such a caller may send admin commands by default, so do
-     * not use this method if a proxy, a broker or a browser can forward requests from untrusted clients.
+     * Returns a copy of this caller that is marked as running on this machine. Such a caller may
+     * send admin commands by default, so do not use this method if a proxy, a broker or a browser
+     * can forward requests from untrusted clients.
      *
      * @return a new caller
      */

@@ -23,8 +23,8 @@ import java.util.Set;
 public interface ElectionEngine {
 
   /**
-   * Starts a member. Blocks until its vote record is read and its address is bound; does not wait for a
-   * leader.
+   * Starts a member. Blocks until its vote record is read and its address is bound; does not wait
+   * for a leader.
    *
    * @param plan the member to start, checked by the builder; not null
    * @return a running member; never null
@@ -82,7 +82,8 @@ public interface ElectionEngine {
   Recovered recover(RecoveryPlan plan) throws ElectionException;
 
   /**
-   * Recovers several groups that share a state directory, as {@link #recover} does for a single group.
+   * Recovers several groups that share a state directory, as {@link #recover} does for a single
+   * group.
    *
    * @param plan the new members, checked by the caller; not null
    * @param groups the groups to recover; empty for all groups in the directory; not null

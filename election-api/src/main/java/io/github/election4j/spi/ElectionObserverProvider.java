@@ -26,7 +26,8 @@ public interface ElectionObserverProvider {
    * may block; the member does not wait. The plug-in then receives all observations, starting with
    * the first observation.
    *
-   * @param election the member, for its status and for operator actions; the plug-in must not close the member; not null
+   * @param election the member, for its status and for operator actions; the plug-in must not close
+   *     the member; not null
    * @return a new plug-in; never null
    * @throws Exception if the provider cannot observe the member; the message says what to do
    */

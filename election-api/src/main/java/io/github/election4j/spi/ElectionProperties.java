@@ -31,8 +31,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads the settings of a member from a {@link PropertySource}, and reports all errors to that source.
- * This class is for tools that have their own source, such as the {@code election} command;
+ * Reads the settings of a member from a {@link PropertySource}, and reports all errors to that
+ * source. This class is for tools that have their own source, such as the {@code election} command;
  * applications call {@link Election#builderFrom(Function)}. No argument may be null.
  *
  * @since 0.1
@@ -89,7 +89,10 @@ public final class ElectionProperties {
     return known.isPresent() ? builder : builder.minimumQuorum(1);
   }
 
-  /** Reads the settings of a replica, and refuses the properties of a persistent member. The builder itself refuses the remaining settings that a replica would ignore, such as a priority. */
+  /**
+   * Reads the settings of a replica, and refuses the properties of a persistent member. The builder
+   * itself refuses the remaining settings that a replica would ignore, such as a priority.
+   */
   private static ElectionBuilder replica(PropertySource properties) {
     refuseWithReplicas(properties, "id", "a replica's id is its address");
     for (String key : List.of(MEMBER, "expect", "discover")) {
@@ -202,7 +205,10 @@ public final class ElectionProperties {
     return Optional.of(members);
   }
 
-  /** Returns whether addresses must be {@code HOST:PORT}, as the socket transport requires. Other transports validate their own addresses. */
+  /**
+   * Returns whether addresses must be {@code HOST:PORT}, as the socket transport requires. Other
+   * transports validate their own addresses.
+   */
   private static boolean needsPorts(PropertySource properties) {
     return properties.value("transport").map(String::strip).orElse("socket").equals("socket");
   }
@@ -241,7 +247,8 @@ public final class ElectionProperties {
    * Returns the key of a setting, for example {@code rpc-timeout} for {@code rpcTimeout}.
    *
    * @param setting as in {@link Fault#setting()}
-   * @return the key, which is {@code member} for a part of a member, such as its address; the unchanged argument if it is a description that matches no setting
+   * @return the key, which is {@code member} for a part of a member, such as its address; the
+   *     unchanged argument if it is a description that matches no setting
    */
   public static String keyOf(String setting) {
     return Settings.keyOf(setting)
@@ -263,7 +270,10 @@ public final class ElectionProperties {
     return SettingPart.named(setting).map(part -> part.describe(setting, name)).orElse(name);
   }
 
-  /** Creates the builder from the property {@code member}, which lists all members for an initial member, and only the member itself for a joining member. Returns empty after an error. */
+  /**
+   * Creates the builder from the property {@code member}, which lists all members for an initial
+   * member, and only the member itself for a joining member. Returns empty after an error.
+   */
   private static Optional<ElectionBuilder> listed(
       PropertySource properties, String id, UnaryOperator<List<Member>> rank) {
     boolean joining = properties.read("joining", SettingValues::flag).orElse(false);

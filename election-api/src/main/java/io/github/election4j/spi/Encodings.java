@@ -11,7 +11,10 @@ import java.nio.charset.StandardCharsets;
 /** Decodes UTF-8. For any other input, it throws an exception that states the probable encoding. */
 final class Encodings {
 
-  /** The number of bytes, from about the first zero byte, that are examined to distinguish UTF-16, UTF-32 and binary data. */
+  /**
+   * The number of bytes, from about the first zero byte, that are examined to distinguish UTF-16,
+   * UTF-32 and binary data.
+   */
   private static final int SAMPLE = 64;
 
   private Encodings() {}
@@ -41,7 +44,10 @@ final class Encodings {
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
-  /** Describes the probable encoding of a sample that contains zero bytes. An ASCII character has one zero byte in UTF-16, and three in UTF-32. */
+  /**
+   * Describes the probable encoding of a sample that contains zero bytes. An ASCII character has
+   * one zero byte in UTF-16, and three in UTF-32.
+   */
   private static String describeWide(String sample) {
     long zeros = sample.chars().filter(value -> value == 0).count();
     long ascii =

@@ -12,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A transport that also carries {@linkplain Envelope envelopes}. This interface is optional: the
- * election works without it. However, members whose transport does not implement it keep no records of their
- * {@linkplain io.github.election4j.Election#schedule scheduled jobs}, so a failover can lose or
- * repeat a tick, and each hand-over repeats a finished job with {@code atLeastOnceWithin}. Such a
- * member logs a warning when its first job is scheduled. A {@link ByteTransport} carries envelopes without
- * implementing this interface.
+ * election works without it. However, members whose transport does not implement it keep no records
+ * of their {@linkplain io.github.election4j.Election#schedule scheduled jobs}, so a failover can
+ * lose or repeat a tick, and each hand-over repeats a finished job with {@code atLeastOnceWithin}.
+ * Such a member logs a warning when its first job is scheduled. A {@link ByteTransport} carries
+ * envelopes without implementing this interface.
  *
  * <p>An implementation passes the envelopes of other members to {@link RequestHandler#exchange},
  * with the same {@link RequestHandler.Origin} as their requests. It must not let a request wait for
@@ -35,14 +35,16 @@ public interface EnvelopeTransport extends Transport {
    * @param timeout how long to wait for the reply in total, including the time to connect; positive
    * @return the reply, on any thread. The result fails with {@link UnsupportedOperationException}
    *     if the other member is known not to accept envelopes, because it runs one of previews 1 to
-   *     6 or its handler has failed with that exception. In all cases in which {@link #call} throws, the result fails
-   *     with another exception
+   *     6 or its handler has failed with that exception. In all cases in which {@link #call}
+   *     throws, the result fails with another exception
    */
   CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout);
 
   /**
-   * Returns the size of the largest message, as encoded by {@link io.github.election4j.wire.WireCodec}, that this transport can carry. The engine keeps its envelopes within this size. A wrapper around a transport must
-   * return the wrapped transport's value.
+   * Returns the size of the largest message, as encoded by {@link
+   * io.github.election4j.wire.WireCodec}, that this transport can carry. The engine keeps its
+   * envelopes within this size. A wrapper around a transport must return the wrapped transport's
+   * value.
    *
    * @return at least 1,000, always the same; by default {@link WireLimits#MAX_MESSAGE_BYTES}
    */

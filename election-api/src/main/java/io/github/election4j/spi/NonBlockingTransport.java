@@ -46,7 +46,8 @@ public interface NonBlockingTransport extends Transport {
    * @param request the request; not null
    * @param timeout how long to wait for the reply in total, including the time to connect;
    *     positive. A timeout may be reported some milliseconds late
-   * @param receiver takes the reply, or an IOException in the cases in which {@link Transport#call} would throw; not null
+   * @param receiver takes the reply, or an IOException in the cases in which {@link Transport#call}
+   *     would throw; not null
    * @throws IllegalArgumentException if the timeout is not positive
    */
   void send(Member member, Request request, Duration timeout, ReplyReceiver receiver);

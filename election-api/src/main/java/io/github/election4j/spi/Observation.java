@@ -104,7 +104,8 @@ public sealed interface Observation {
    * A hand-over of this leader has ended, or could not begin.
    *
    * @param term the leader's term
-   * @param released whether this leader has released its lease to a successor, which is now campaigning; if not, this member continues to lead, or its lease expires
+   * @param released whether this leader has released its lease to a successor, which is now
+   *     campaigning; if not, this member continues to lead, or its lease expires
    * @param reason the result, as human-readable text
    * @param took the time since this leader stopped being active; zero if the hand-over did not
    *     begin
@@ -174,7 +175,8 @@ public sealed interface Observation {
   }
 
   /**
-   * This member has refused a peer's request: a vote request while this member has a leader, or any request whose sender was not accepted.
+   * This member has refused a peer's request: a vote request while this member has a leader, or any
+   * request whose sender was not accepted.
    *
    * @param term the member's term
    * @param sender the sender's id as stated in the request, not authenticated

@@ -15,11 +15,17 @@ import java.util.ServiceLoader;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The replica list {@code kubernetes:SELECTOR:PORT}, with the {@link PodSource} that lists its pods. */
+/**
+ * The replica list {@code kubernetes:SELECTOR:PORT}, with the {@link PodSource} that lists its
+ * pods.
+ */
 record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6)
     implements ReplicaSource {
 
-  /** Matches the prefix of a list of pods. If only a port follows the colon, as in {@code kubernetes:7400}, then "kubernetes" is a host name and the pattern does not match. */
+  /**
+   * Matches the prefix of a list of pods. If only a port follows the colon, as in {@code
+   * kubernetes:7400}, then "kubernetes" is a host name and the pattern does not match.
+   */
   private static final Pattern PREFIX =
       Pattern.compile("kubernetes:(?!\\d+\\s*(,|$))", Pattern.CASE_INSENSITIVE);
 
@@ -43,7 +49,10 @@ record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6
     return Optional.of(new PodQuery(load(), parts.group(1).strip(), port, false));
   }
 
-  /** Finds the {@link PodSource} in the same class loaders as the other services, which the module's Javadoc describes. */
+  /**
+   * Finds the {@link PodSource} in the same class loaders as the other services, which the module's
+   * Javadoc describes.
+   */
   private static PodSource load() {
     ModuleLayer layer = PodSource.class.getModule().getLayer();
     return ServiceLoader.load(PodSource.class)
@@ -86,7 +95,10 @@ record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6
     }
   }
 
-  /** Lists each pod once, at its address of the preferred family (IPv4 or IPv6). Safety: no pod may be omitted, so a pod without such an address is listed at its address of the other family. */
+  /**
+   * Lists each pod once, at its address of the preferred family (IPv4 or IPv6). Safety: no pod may
+   * be omitted, so a pod without such an address is listed at its address of the other family.
+   */
   List<Pod> lookUp() {
     Map<String, Pod> byUid = new LinkedHashMap<>();
     try {

@@ -25,7 +25,10 @@ import java.util.regex.Pattern;
  */
 public final class PropertyValues {
 
-  /** Matches an unexpanded variable in a path, such as {@code $HOME}. {@code WrittenText} refuses further kinds of placeholders in options files and properties. */
+  /**
+   * Matches an unexpanded variable in a path, such as {@code $HOME}. {@code WrittenText} refuses
+   * further kinds of placeholders in options files and properties.
+   */
   private static final String VARIABLE = "\\$[{(A-Z_]|\\{\\{|^%[A-Za-z](?:/|$)";
 
   private static final String QUOTES = "\"'\u2018\u2019\u201a\u201b\u201c\u201d\u201e\u201f";
@@ -141,7 +144,10 @@ public final class PropertyValues {
     return path(text, "the path of a file");
   }
 
-  /** Parses a path. Refuses quotes, ~ and variables, because a shell or a template engine should already have replaced them. */
+  /**
+   * Parses a path. Refuses quotes, ~ and variables, because a shell or a template engine should
+   * already have replaced them.
+   */
   private static Path path(String text, String expected) {
     String how = "";
     if (!text.isEmpty()

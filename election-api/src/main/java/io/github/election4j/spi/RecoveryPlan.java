@@ -17,7 +17,9 @@ import java.util.OptionalInt;
  * @param members the new members
  * @param longestLease the longest lease duration that any member of the lost cluster may have asked
  *     for
- * @param era normally empty, which starts the era after the era of the vote record. If the record is incorrect, this is the new era of terms, and only the member's identity is taken from the record
+ * @param era normally empty, which starts the era after the era of the vote record. If the record
+ *     is incorrect, this is the new era of terms, and only the member's identity is taken from the
+ *     record
  * @since 0.1
  * @hidden
  */

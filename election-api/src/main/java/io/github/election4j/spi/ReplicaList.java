@@ -60,9 +60,10 @@ public final class ReplicaList {
   }
 
   /**
-   * Parses a replica list in one of three forms: a single {@code NAME:PORT}, which stands for all addresses of that DNS name; a fixed list of addresses that are separated by commas or white space; or {@code kubernetes:SELECTOR:PORT}. Quotes
-   * or brackets may enclose the list, and a comma may follow the last of several addresses.
-   * Performs no lookup.
+   * Parses a replica list in one of three forms: a single {@code NAME:PORT}, which stands for all
+   * addresses of that DNS name; a fixed list of addresses that are separated by commas or white
+   * space; or {@code kubernetes:SELECTOR:PORT}. Quotes or brackets may enclose the list, and a
+   * comma may follow the last of several addresses. Performs no lookup.
    *
    * @param text the name or the list; not null
    * @return the source of addresses
@@ -183,13 +184,14 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns an address in the notation that this list uses. For a DNS name and for pods, the result is an
-   * IP address with a port; the host is looked up, and the argument may omit the port. For a fixed
-   * list, the result is the single entry that differs from the argument at most in case, a trailing
-   * dot, the notation of an IP address, or an omitted port.
+   * Returns an address in the notation that this list uses. For a DNS name and for pods, the result
+   * is an IP address with a port; the host is looked up, and the argument may omit the port. For a
+   * fixed list, the result is the single entry that differs from the argument at most in case, a
+   * trailing dot, the notation of an IP address, or an omitted port.
    *
    * @param address an address or a host; not null
-   * @return the address in that notation; the unchanged argument for a supplier, and for a fixed list in which no entry or several entries match
+   * @return the address in that notation; the unchanged argument for a supplier, and for a fixed
+   *     list in which no entry or several entries match
    * @throws UncheckedIOException if the host cannot be resolved
    */
   public String spell(String address) {
@@ -265,7 +267,8 @@ public final class ReplicaList {
    * Returns how far the result of a lookup may lag behind the running processes.
    *
    * @return by default 0 for a fixed list, for pods and for {@code localhost}, and 70 s for a
-   *     supplier. For a DNS name, it is 40 s plus the time for which the JVM caches addresses, which is assumed to be at least 30 s
+   *     supplier. For a DNS name, it is 40 s plus the time for which the JVM caches addresses,
+   *     which is assumed to be at least 30 s
    * @throws IllegalStateException if this is a DNS name, and the JDK caches addresses forever
    */
   public Duration staleness() {

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Provides the addresses of a {@link ReplicaList}, with one implementation for each kind of list. The result of {@code toString()} appears in messages. */
+/**
+ * Provides the addresses of a {@link ReplicaList}, with one implementation for each kind of list.
+ * The result of {@code toString()} appears in messages.
+ */
 sealed interface ReplicaSource
     permits ReplicaSource.Fixed, ReplicaSource.DnsName, ReplicaSource.Supplied, PodQuery {
 
@@ -37,12 +40,18 @@ sealed interface ReplicaSource
     return Optional.empty();
   }
 
-  /** Returns how far the result of a lookup may lag behind the running processes. {@code given} is the user's setting. */
+  /**
+   * Returns how far the result of a lookup may lag behind the running processes. {@code given} is
+   * the user's setting.
+   */
   default Duration staleness(Optional<Duration> given) {
     return given.orElse(Duration.ZERO);
   }
 
-  /** Returns a copy that prefers IPv6 addresses, or empty if this source does not choose between IPv4 and IPv6. */
+  /**
+   * Returns a copy that prefers IPv6 addresses, or empty if this source does not choose between
+   * IPv4 and IPv6.
+   */
   default Optional<ReplicaSource> preferringIpv6() {
     return Optional.empty();
   }
@@ -117,7 +126,8 @@ sealed interface ReplicaSource
     }
 
     /**
-     * Returns empty for localhost, because a replica at ::1 and a replica at 127.0.0.1 would each find only itself, and both would become leaders.
+     * Returns empty for localhost, because a replica at ::1 and a replica at 127.0.0.1 would each
+     * find only itself, and both would become leaders.
      */
     @Override
     public Optional<ReplicaSource> preferringIpv6() {

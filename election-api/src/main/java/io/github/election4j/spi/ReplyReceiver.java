@@ -39,8 +39,8 @@ public interface ReplyReceiver {
   void failed(IOException reason);
 
   /**
-   * Returns the interval at which the sender would repeat this request. By default the request is sent only
-   * once.
+   * Returns the interval at which the sender would repeat this request. By default the request is
+   * sent only once.
    *
    * @return the interval; zero for a request that is sent once
    */

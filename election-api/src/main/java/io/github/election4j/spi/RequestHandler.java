@@ -57,8 +57,8 @@ public interface RequestHandler {
    * @param request the envelope, already checked by the codec; not null
    * @param origin the source of the envelope; not null
    * @return the reply, on any thread. If the result fails with {@link
-   *     UnsupportedOperationException}, the transport reports that exception to the caller. Any other
-   *     failure is a refusal
+   *     UnsupportedOperationException}, the transport reports that exception to the caller. Any
+   *     other failure is a refusal
    */
   default CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
     return CompletableFuture.failedFuture(
@@ -116,8 +116,8 @@ public interface RequestHandler {
    * <p>A timeout, a reset or an unreachable host is not a refusal. A transport that cannot check
    * these conditions never calls this method.
    *
-   * <p>A setting of the user determines whether a refusal proves that the process has ended: see {@link
-   * io.github.election4j.ElectionSettings.Lease}.
+   * <p>A setting of the user determines whether a refusal proves that the process has ended: see
+   * {@link io.github.election4j.ElectionSettings.Lease}.
    *
    * @param memberId the id of the peer; not null
    * @param incarnation the incarnation that this transport had connected to at that address

@@ -33,13 +33,19 @@ public final class ServedHandler {
   /** The maximum number of requests in progress, which is far more than members send at a time. */
   private static final int MAX_UNDER_WAY = 1_000;
 
-  /** How long {@link #close} waits for running calls. Closing a transport may take at most one second. */
+  /**
+   * How long {@link #close} waits for running calls. Closing a transport may take at most one
+   * second.
+   */
   private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
   private static final RequestHandler NOT_YET = refusing("this member is still starting");
   private static final RequestHandler CLOSED = refusing("this member is closed");
 
-  /** The maximum number of envelopes in progress. The limit is low, because envelopes are larger than requests, and a leader sends only one envelope at a time to each member. */
+  /**
+   * The maximum number of envelopes in progress. The limit is low, because envelopes are larger
+   * than requests, and a leader sends only one envelope at a time to each member.
+   */
   private static final int MAX_ENVELOPES = 32;
 
   private final AtomicInteger envelopes = new AtomicInteger();

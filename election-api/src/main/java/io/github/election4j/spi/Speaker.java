@@ -7,7 +7,8 @@ package io.github.election4j.spi;
 import java.util.Set;
 
 /**
- * The peer on the connection of a request, as far as the transport can identify it. A transport only reports the identity of the peer. The engine decides what a speaker may send, by the same
+ * The peer on the connection of a request, as far as the transport can identify it. A transport
+ * only reports the identity of the peer. The engine decides what a speaker may send, by the same
  * rules for all transports.
  *
  * @since 0.1
@@ -42,7 +43,8 @@ public sealed interface Speaker {
    * are not included.
    *
    * @param memberIds the proved member ids; empty for an operator; not null
-   * @param operator whether the peer is an authenticated operator and may send admin commands; a member's certificate does not authenticate an operator
+   * @param operator whether the peer is an authenticated operator and may send admin commands; a
+   *     member's certificate does not authenticate an operator
    * @since 0.1
    */
   record Proved(Set<String> memberIds, boolean operator) implements Speaker {

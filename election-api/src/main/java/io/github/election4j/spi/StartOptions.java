@@ -24,7 +24,10 @@ public final class StartOptions {
   /** The default options: the member is eligible, never yields, and has fixed timeouts. */
   public static final StartOptions DEFAULTS = new StartOptions(new Values());
 
-  /** The option values. Only {@link #with} modifies an instance, and it does so before the instance is published through a final field. */
+  /**
+   * The option values. Only {@link #with} modifies an instance, and it does so before the instance
+   * is published through a final field.
+   */
   private static final class Values implements Cloneable {
     Duration yieldAfter = Duration.ZERO;
     Duration stretchUpTo = Duration.ZERO;

@@ -12,7 +12,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Carries requests to other members and delivers their requests. Requests may be lost, delayed, duplicated or reordered, and may get no reply. All methods are thread-safe.
+ * Carries requests to other members and delivers their requests. Requests may be lost, delayed,
+ * duplicated or reordered, and may get no reply. All methods are thread-safe.
  *
  * <p>A {@link ByteTransport} is easier to write. Implement this interface only for more speed or to
  * report {@linkplain Evidence evidence} of a crash. In that case, and in a wrapper around another
@@ -45,7 +46,8 @@ public interface Transport extends AutoCloseable {
    *     io.github.election4j.wire.WireLimits#MAX_MESSAGE_BYTES} refuses a larger request at once
    * @param timeout how long to wait in total, including the time to connect; positive
    * @return the reply; never null
-   * @throws IOException if no reply came: the timeout has passed (any IOException is acceptable; it need not be a {@link java.net.SocketTimeoutException} or an {@link
+   * @throws IOException if no reply came: the timeout has passed (any IOException is acceptable; it
+   *     need not be a {@link java.net.SocketTimeoutException} or an {@link
    *     java.io.InterruptedIOException}); the peer is unreachable, refused, or sent something other
    *     than a reply to this request; or this transport is closed, before or during the call
    * @throws InterruptedException if the calling thread is interrupted before or while it waits; the

@@ -49,7 +49,8 @@ public interface TransportProvider {
    * accepts every address.
    *
    * @param address a member's address as the user wrote it; not null
-   * @return empty if the address is valid; otherwise the violated rule, as human-readable text that begins with {@code expected}; never null
+   * @return empty if the address is valid; otherwise the violated rule, as human-readable text that
+   *     begins with {@code expected}; never null
    */
   default Optional<String> addressFault(String address) {
     return Optional.empty();
@@ -62,7 +63,9 @@ public interface TransportProvider {
    * for one or two seconds at most. By default each address is its own destination.
    *
    * @param addresses the addresses of all members; not null
-   * @return a map from each address to all its destinations, where equal strings mean the same destination. An address whose destinations are unknown maps to an empty set, which is not an error; never null
+   * @return a map from each address to all its destinations, where equal strings mean the same
+   *     destination. An address whose destinations are unknown maps to an empty set, which is not
+   *     an error; never null
    */
   default Map<String, Set<String>> destinations(Collection<String> addresses) {
     Map<String, Set<String>> places = new HashMap<>();
@@ -79,7 +82,8 @@ public interface TransportProvider {
    *
    * @param properties all properties of the member; receives the errors; not null
    * @param groups the groups in which the member will use the transport; not null
-   * @return a provider with these properties, or this provider if nothing changes; never null. This provider is never modified
+   * @return a provider with these properties, or this provider if nothing changes; never null. This
+   *     provider is never modified
    */
   default TransportProvider withProperties(PropertySource properties, Collection<String> groups) {
     for (Setting setting : Settings.ALL) {

@@ -23,10 +23,16 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Turn {
 
-  /** How long a turn may defer its actions. The value is short compared with a lease, because messages that are deferred for longer may arrive too late. */
+  /**
+   * How long a turn may defer its actions. The value is short compared with a lease, because
+   * messages that are deferred for longer may arrive too late.
+   */
   static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  /** The current turn of each thread. A {@code ThreadLocal} is not used, because access to it is slow in cold code. */
+  /**
+   * The current turn of each thread. A {@code ThreadLocal} is not used, because access to it is
+   * slow in cold code.
+   */
   private static final Map<Thread, Turn> CURRENT = new ConcurrentHashMap<>();
 
   private final Set<Runnable> last = new LinkedHashSet<>();
@@ -57,7 +63,8 @@ public final class Turn {
 
   /**
    * Runs an action at the end of the calling thread's turn, and only once for equal actions. A turn
-   * that lasts for more than 5 ms also runs the pending actions before it ends. If the thread is not in a turn, the action runs at once.
+   * that lasts for more than 5 ms also runs the pending actions before it ends. If the thread is
+   * not in a turn, the action runs at once.
    *
    * @param action must not block or throw; not null
    */

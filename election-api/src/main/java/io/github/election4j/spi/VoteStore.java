@@ -12,7 +12,8 @@ import java.util.Optional;
  * Stores the record that a member must still have after a crash. The engine calls one method at a
  * time, but not always from the same thread. {@link #load} and {@link #save} may block for disk
  * I/O. The member does nothing else in that time, so a store must not call the {@link
- * io.github.election4j.Election} that it serves, nor wait for another thread that calls that election.
+ * io.github.election4j.Election} that it serves, nor wait for another thread that calls that
+ * election.
  *
  * @since 0.1
  */

@@ -7,7 +7,8 @@
  *
  * <h2>For transports</h2>
  *
- * <p>Implement {@link io.github.election4j.spi.ByteTransport}: one method sends bytes, and another method receives them. No other type of this package is needed.
+ * <p>Implement {@link io.github.election4j.spi.ByteTransport}: one method sends bytes, and another
+ * method receives them. No other type of this package is needed.
  *
  * <p>A transport that needs more speed, or that reports evidence of a crash, handles the messages
  * itself. It implements {@link io.github.election4j.spi.TransportProvider}, {@link
@@ -42,8 +43,8 @@
  * <h2>For the library itself</h2>
  *
  * <p>The types that connect the builder with {@code election-core} and with the {@code election}
- * command are public only because other modules use them. No provider needs them, so this documentation
- * omits them.
+ * command are public only because other modules use them. No provider needs them, so this
+ * documentation omits them.
  *
  * <h2>Tests</h2>
  *

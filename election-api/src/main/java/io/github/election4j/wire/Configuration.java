@@ -206,7 +206,10 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
     return new Configuration(newId, origin, newMembers);
   }
 
-  /** Returns the index of a member, or -1 if there is no such member. Uses a binary search, because the members are sorted by id. */
+  /**
+   * Returns the index of a member, or -1 if there is no such member. Uses a binary search, because
+   * the members are sorted by id.
+   */
   private int indexOf(String memberId) {
     int low = 0;
     int high = members.size() - 1;

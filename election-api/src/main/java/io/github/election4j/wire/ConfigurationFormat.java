@@ -11,7 +11,10 @@ import java.util.List;
 /** Encodes and decodes a configuration, in messages and in the vote record. */
 final class ConfigurationFormat {
 
-  /** The smallest size of an encoded member: an empty id, an empty address, the priority, the voter flag and the identity. */
+  /**
+   * The smallest size of an encoded member: an empty id, an empty address, the priority, the voter
+   * flag and the identity.
+   */
   private static final int SMALLEST_MEMBER_BYTES =
       Short.BYTES + Short.BYTES + Integer.BYTES + Byte.BYTES + Long.BYTES;
 

@@ -10,8 +10,8 @@ package io.github.election4j.wire;
  * <p>Configurations are totally ordered by this pair, term first (Schultz et al., <em>Design and
  * Analysis of a Logless Dynamic Reconfiguration Protocol</em>, section 3).
  *
- * @param term the term of the leader that wrote the configuration; 0 for the first configuration, which no
- *     leader wrote
+ * @param term the term of the leader that wrote the configuration; 0 for the first configuration,
+ *     which no leader wrote
  * @param version counts the changes; 0 only for a member without a configuration
  * @since 0.1
  */

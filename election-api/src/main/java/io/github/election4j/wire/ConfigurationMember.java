@@ -11,8 +11,8 @@ import io.github.election4j.internal.address.HostPort;
  *
  * @param id the member's id, unique in the configuration
  * @param address the address of the member's transport, in the form that the transport expects
- * @param priority the member's rank among candidates, where a higher value is preferred; 0 makes a voter a witness, which votes
- *     and never leads
+ * @param priority the member's rank among candidates, where a higher value is preferred; 0 makes a
+ *     voter a witness, which votes and never leads
  * @param voter whether the member votes; an observer only follows the leader
  * @param identity the identity of the member's state directory when the member first confirmed a
  *     configuration, or one of the constants of this record

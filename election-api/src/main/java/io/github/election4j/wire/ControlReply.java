@@ -53,7 +53,8 @@ public sealed interface ControlReply extends Reply {
    *
    * @param memberId the id of the answering member
    * @param diagnosis why the member has no leader, why the leader does not reach the member, or
-   *     which job its hand-over is waiting for, as human-readable text; empty if there is nothing to report
+   *     which job its hand-over is waiting for, as human-readable text; empty if there is nothing
+   *     to report
    * @param peers the other members
    * @param counters the counters since the member started, by name; at most {@link
    *     WireLimits#MAX_COUNTERS}, in display order
@@ -92,8 +93,8 @@ public sealed interface ControlReply extends Reply {
    *
    * @param outcome whether the command was carried out, and if not, why
    * @param detail a human-readable sentence
-   * @param leader the id of the leader, if known to the member, for an admin command that only the leader
-   *     accepts
+   * @param leader the id of the leader, if known to the member, for an admin command that only the
+   *     leader accepts
    * @since 0.1
    */
   record OrderReply(Outcome outcome, String detail, Optional<String> leader)

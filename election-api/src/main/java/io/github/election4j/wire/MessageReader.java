@@ -99,7 +99,8 @@ final class MessageReader {
   }
 
   /**
-   * Reads a role, which is normally a code. Members of early versions write the role's name as a string instead. The bytes of such a string cannot be mistaken for a code followed by a term.
+   * Reads a role, which is normally a code. Members of early versions write the role's name as a
+   * string instead. The bytes of such a string cannot be mistaken for a code followed by a term.
    */
   private MemberRole readRole() throws WireFormatException {
     for (MemberRole role : ROLES) {

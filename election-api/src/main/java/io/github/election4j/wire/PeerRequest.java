@@ -47,7 +47,8 @@ public sealed interface PeerRequest extends Request {
    * @param configuration the sender's configuration
    * @param promiseNanos how long the receiver must not help any other member become active, in
    *     nanoseconds of its own clock
-   * @param release after a hand-over, the previous leader's release, which cancels the promises made to that leader in its term
+   * @param release after a hand-over, the previous leader's release, which cancels the promises
+   *     made to that leader in its term
    * @since 0.1
    */
   record VoteRequest(
@@ -80,7 +81,9 @@ public sealed interface PeerRequest extends Request {
       Optional<Configuration> configuration)
       implements PeerRequest {
 
-    /** Checks the bounds, and that {@code configurationId} is the id of the included configuration. */
+    /**
+     * Checks the bounds, and that {@code configurationId} is the id of the included configuration.
+     */
     public Heartbeat {
       WireLimits.requirePromise("promise", promiseNanos);
       if (configuration.isPresent() && !configuration.get().id().equals(configurationId)) {
@@ -97,7 +100,8 @@ public sealed interface PeerRequest extends Request {
    *
    * @param header contains the term of the earlier leader
    * @param release the release that the successor sends to the voters
-   * @param unfinished the target members of an unfinished membership change. If the last step of a change removes the leader, the successor performs that step
+   * @param unfinished the target members of an unfinished membership change. If the last step of a
+   *     change removes the leader, the successor performs that step
    * @since 0.1
    */
   record TimeoutNow(

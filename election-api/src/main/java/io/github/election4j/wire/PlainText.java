@@ -8,27 +8,35 @@ import java.util.regex.Pattern;
 
 /**
  * Makes untrusted text safe for a log or a terminal. It replaces characters that could start a
- * line, move the cursor or change the direction of writing. Decoding already checks the strings in messages. Use this class before you print any text from a peer, an operator or an unauthenticated
+ * line, move the cursor or change the direction of writing. Decoding already checks the strings in
+ * messages. Use this class before you print any text from a peer, an operator or an unauthenticated
  * client.
  *
  * @since 0.1
  */
 public final class PlainText {
 
-  /** Holds the patterns, so that they are compiled only on first use. Compiling takes 5 ms, and most processes handle only printable ASCII. */
+  /**
+   * Holds the patterns, so that they are compiled only on first use. Compiling takes 5 ms, and most
+   * processes handle only printable ASCII.
+   */
   private static final class Patterns {
     static final Pattern NOT_IN_A_LINE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
     static final Pattern NOT_IN_LINES = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}&&[^\n\t]]");
 
     /**
-     * Matches control characters. Unassigned characters do not match, because the sender may run a newer release of Java in which they are assigned.
+     * Matches control characters. Unassigned characters do not match, because the sender may run a
+     * newer release of Java in which they are assigned.
      */
     static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     static final Pattern CONTROL_IN_LINES =
         Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\n\t]]");
 
-    /** Matches an argument that no shell splits or expands. A leading = is excluded, because zsh expands it. */
+    /**
+     * Matches an argument that no shell splits or expands. A leading = is excluded, because zsh
+     * expands it.
+     */
     static final Pattern PLAIN_ARGUMENT = Pattern.compile("(?!=)[\\w.,:=/@%+-]+");
   }
 
@@ -44,7 +52,10 @@ public final class PlainText {
     return isPrintableAscii(text) || !Patterns.CONTROL_IN_LINES.matcher(text).find();
   }
 
-  /** A fast path that avoids the patterns. Each message contains several strings, and most strings are plain ASCII. */
+  /**
+   * A fast path that avoids the patterns. Each message contains several strings, and most strings
+   * are plain ASCII.
+   */
   private static boolean isPrintableAscii(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) < ' ' || text.charAt(i) > '~') {

@@ -32,13 +32,14 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
   /**
    * Information in a reply that the requester may not have yet.
    *
-   * @param leader the leader known to the answering member, so that a requester with partial connectivity learns of that leader
-   * @param configuration the answering member's configuration, if it is newer than the configuration
-   *     of the request, or if the two members have different initial members ({@link
+   * @param leader the leader known to the answering member, so that a requester with partial
+   *     connectivity learns of that leader
+   * @param configuration the answering member's configuration, if it is newer than the
+   *     configuration of the request, or if the two members have different initial members ({@link
    *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, previews 1 to 3 pass on the
    *     member list of a third member, which is ignored
-   * @param incarnation the latest known incarnation of the requester, if the request was
-   *     refused because it comes from an earlier incarnation
+   * @param incarnation the latest known incarnation of the requester, if the request was refused
+   *     because it comes from an earlier incarnation
    * @since 0.1
    */
   public record Hints(

@@ -5,8 +5,8 @@
 package io.github.election4j.wire;
 
 /**
- * The answer of a member to a request: granted, or the reason for the refusal. The codes are part of
- * the wire format.
+ * The answer of a member to a request: granted, or the reason for the refusal. The codes are part
+ * of the wire format.
  *
  * @since 0.1
  */
@@ -15,9 +15,14 @@ public enum Verdict {
   GRANTED(0),
   /** The request's term is lower than the answering member's term (Raft 5.1). */
   STALE_TERM(1),
-  /** The answering member still has a live leader, or is itself the leader (thesis 4.2.3 and 9.6). */
+  /**
+   * The answering member still has a live leader, or is itself the leader (thesis 4.2.3 and 9.6).
+   */
   LEADER_ALIVE(2),
-  /** The request's term is not higher than the voter's term. A voter grants a vote only in a higher term, unless it repeats its vote for the same candidate. */
+  /**
+   * The request's term is not higher than the voter's term. A voter grants a vote only in a higher
+   * term, unless it repeats its vote for the same candidate.
+   */
   TERM_NOT_NEWER(3),
   /** The request's configuration is older than the answering member's configuration. */
   CONFIGURATION_OLDER(4),
@@ -39,9 +44,9 @@ public enum Verdict {
   /** The two initial members have different first configurations. */
   FOUNDERS_DIFFER(10),
   /**
-   * The answering member does not take part in the election: it is starting, closed or failed, or has just restarted;
-   * it has found initial members with another list; or an earlier process with the sender's id may
-   * still be alive.
+   * The answering member does not take part in the election: it is starting, closed or failed, or
+   * has just restarted; it has found initial members with another list; or an earlier process with
+   * the sender's id may still be alive.
    */
   UNAVAILABLE(11),
   /** No correct member sends such a request. It was refused without further checks. */

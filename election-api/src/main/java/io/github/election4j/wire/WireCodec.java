@@ -12,8 +12,11 @@ import java.nio.charset.StandardCharsets;
  * Encodes and decodes the messages of one group. A transport needs only this class to carry them.
  * Immutable; all methods are thread-safe and none blocks.
  *
- * <p>The bytes begin with the magic {@code E4JM}, the protocol version (one byte), the kind of message (one byte) and the name of the group. The fields follow in the order of the record components. Numbers are big-endian. A string is written as a two-byte length, followed by UTF-8. An optional field is preceded by a flag of 0 or 1. A message has exactly one encoding. The bytes do not contain the total length: a
- * transport over a byte stream must send the length first.
+ * <p>The bytes begin with the magic {@code E4JM}, the protocol version (one byte), the kind of
+ * message (one byte) and the name of the group. The fields follow in the order of the record
+ * components. Numbers are big-endian. A string is written as a two-byte length, followed by UTF-8.
+ * An optional field is preceded by a flag of 0 or 1. A message has exactly one encoding. The bytes
+ * do not contain the total length: a transport over a byte stream must send the length first.
  *
  * <p>Decoding any bytes returns a message or throws a {@link WireFormatException}, never another
  * exception. Decoding allocates at most a small multiple of the size of its input.

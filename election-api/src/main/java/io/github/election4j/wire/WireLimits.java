@@ -7,7 +7,8 @@ package io.github.election4j.wire;
 /**
  * The bounds of all values in messages and vote records.
  *
- * <p>Received values are checked against these bounds before they are used, so no peer can make a member allocate memory without limit or adopt an arbitrarily high term.
+ * <p>Received values are checked against these bounds before they are used, so no peer can make a
+ * member allocate memory without limit or adopt an arbitrarily high term.
  *
  * @since 0.1
  */
@@ -110,7 +111,10 @@ public final class WireLimits {
     return text;
   }
 
-  /** Returns the length of a string in UTF-8. The string is not encoded, because this method runs for every decoded message. */
+  /**
+   * Returns the length of a string in UTF-8. The string is not encoded, because this method runs
+   * for every decoded message.
+   */
   private static int utf8Length(String what, String text) {
     int length = text.length();
     int bytes = length;

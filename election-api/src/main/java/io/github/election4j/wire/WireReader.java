@@ -69,8 +69,8 @@ final class WireReader {
   }
 
   /**
-   * Reads human-readable text or an address. Refuses control characters, so that the text is safe to
-   * print; correct members send none.
+   * Reads human-readable text or an address. Refuses control characters, so that the text is safe
+   * to print; correct members send none.
    */
   String readText(String what, int maxBytes) throws WireFormatException {
     String text = readBounded(what, maxBytes);
@@ -114,7 +114,9 @@ final class WireReader {
     return length;
   }
 
-  /** Skips the next string if it equals {@code expected}; otherwise leaves the position unchanged. */
+  /**
+   * Skips the next string if it equals {@code expected}; otherwise leaves the position unchanged.
+   */
   boolean skipText(byte[] expected) throws WireFormatException {
     int start = position;
     if (readShort() == expected.length && skipBytes(expected)) {
@@ -124,7 +126,9 @@ final class WireReader {
     return false;
   }
 
-  /** Skips the next bytes if they equal {@code expected}; otherwise leaves the position unchanged. */
+  /**
+   * Skips the next bytes if they equal {@code expected}; otherwise leaves the position unchanged.
+   */
   boolean skipBytes(byte[] expected) throws WireFormatException {
     for (int i = 0; i < expected.length; i++) {
       require(i + 1);

@@ -7,6 +7,7 @@
  *
  * <p>All types are immutable values. Their constructors throw {@link
  * java.lang.IllegalArgumentException} if a value is out of bounds. A transport needs only {@link
- * io.github.election4j.wire.WireCodec} to carry the messages. This package does not depend on the other exported packages of the library.
+ * io.github.election4j.wire.WireCodec} to carry the messages. This package does not depend on the
+ * other exported packages of the library.
  */
 package io.github.election4j.wire;

@@ -33,7 +33,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The part of {@link TransportContract} about {@link Transport#call} and the handler of requests: a
- * test for each sentence of their documentation. Extend {@link TransportContract}, which includes these tests.
+ * test for each sentence of their documentation. Extend {@link TransportContract}, which includes
+ * these tests.
  */
 public abstract class TransportCallContract extends TransportCloseContract {
 

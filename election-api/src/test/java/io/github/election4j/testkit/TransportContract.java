@@ -36,8 +36,7 @@ import org.junit.jupiter.api.Test;
  * with scope {@code test}, extend this class, and implement the abstract methods of {@link
  * TransportHarness}. All tests must pass; do not override or disable any. A transport may lose,
  * delay, duplicate and reorder messages when its network does. But the network of these tests must
- * work: the tests expect an answer to every call that
- * they do not block on purpose.
+ * work: the tests expect an answer to every call that they do not block on purpose.
  *
  * <pre>{@code
  * class PigeonTransportTest extends TransportContract {
@@ -59,8 +58,8 @@ import org.junit.jupiter.api.Test;
  *   <li>A call that races with the close does not end: {@code call} must register the call before
  *       it checks whether the transport is closed.
  *   <li>A call without an answer outlasts its timeout: the timeout covers only part of the call.
- *   <li>A late reply is mistaken for the reply to another call: replies are matched by order instead
- *       of by number.
+ *   <li>A late reply is mistaken for the reply to another call: replies are matched by order
+ *       instead of by number.
  * </ul>
  */
 public abstract class TransportContract extends TransportEnvelopeContract {

@@ -50,7 +50,10 @@ public final class ByteAdapter implements EnvelopeTransport {
     return new ByteAdapter(context.group(), client, handler, address);
   }
 
-  /** Answers a request on the thread on which the {@link ByteTransport} delivers it, so that renewing a lease never waits for a thread of the adapter. */
+  /**
+   * Answers a request on the thread on which the {@link ByteTransport} delivers it, so that
+   * renewing a lease never waits for a thread of the adapter.
+   */
   private record BlockingReceiver(ServedHandler handler) implements Router.Receiver {
 
     @Override

@@ -27,12 +27,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends the requests of one group, for a member or for the {@code election} command. {@link ByteTransport#call} runs on a separate thread, so a request fails at its timeout even if that method does not return. Thread-safe.
+ * Sends the requests of one group, for a member or for the {@code election} command. {@link
+ * ByteTransport#call} runs on a separate thread, so a request fails at its timeout even if that
+ * method does not return. Thread-safe.
  */
 @SuppressWarnings("CollectionUndefinedEquality") // The futures are compared by identity.
 public final class ByteClient {
 
-  /** The maximum number of pending calls. It limits the number of threads that stay blocked if a transport ignores timeouts and interrupts. */
+  /**
+   * The maximum number of pending calls. It limits the number of threads that stay blocked if a
+   * transport ignores timeouts and interrupts.
+   */
   private static final int MAX_PENDING = 1_000;
 
   private final ByteTransport transport;
@@ -63,7 +68,10 @@ public final class ByteClient {
     return calls.maxMessageBytes();
   }
 
-  /** Sends a request and waits for the reply, like {@code Transport.call}. If {@code callee} is empty, any member at the address may answer. */
+  /**
+   * Sends a request and waits for the reply, like {@code Transport.call}. If {@code callee} is
+   * empty, any member at the address may answer.
+   */
   public Reply call(String address, Optional<String> callee, Request request, Duration timeout)
       throws IOException, InterruptedException {
     if (Thread.interrupted()) {
@@ -107,7 +115,10 @@ public final class ByteClient {
             });
   }
 
-  /** Starts {@link ByteTransport#call} on a new thread. Cancelling the returned future, or completing it exceptionally, interrupts that thread. */
+  /**
+   * Starts {@link ByteTransport#call} on a new thread. Cancelling the returned future, or
+   * completing it exceptionally, interrupts that thread.
+   */
   @SuppressWarnings("FutureReturnValueIgnored") // The callback cannot fail.
   private CompletableFuture<byte[]> send(
       String address, byte[] request, Duration timeout, Thread.Builder threads) {

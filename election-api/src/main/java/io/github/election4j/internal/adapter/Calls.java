@@ -35,8 +35,8 @@ public final class Calls {
     }
 
     /**
-     * Decodes the reply. Throws if the bytes are a refusal, or are not the reply to this call. The exception is an
-     * {@link UnsupportedOperationException} if the member accepts no envelopes.
+     * Decodes the reply. Throws if the bytes are a refusal, or are not the reply to this call. The
+     * exception is an {@link UnsupportedOperationException} if the member accepts no envelopes.
      */
     public T decodeReply(byte[] bytes) throws IOException {
       // Safety: the number must match, because a transport may return a late reply that belongs to
@@ -67,7 +67,10 @@ public final class Calls {
   private final int maxFrameBytes;
   private final AtomicLong numbers;
 
-  /** Creates an instance that numbers its calls from {@code firstNumber}. If that number is random, a reply cannot be forged without reading a request. */
+  /**
+   * Creates an instance that numbers its calls from {@code firstNumber}. If that number is random,
+   * a reply cannot be forged without reading a request.
+   */
   public Calls(String group, int maxFrameBytes, long firstNumber) {
     this.group = group;
     this.codec = new WireCodec(group);
@@ -75,7 +78,10 @@ public final class Calls {
     this.numbers = new AtomicLong(firstNumber);
   }
 
-  /** Returns the size of the largest message, as encoded by {@link WireCodec}, that fits into a frame. */
+  /**
+   * Returns the size of the largest message, as encoded by {@link WireCodec}, that fits into a
+   * frame.
+   */
   public int maxMessageBytes() {
     return maxFrameBytes - Frame.HEADER_BYTES - group.getBytes(StandardCharsets.UTF_8).length;
   }

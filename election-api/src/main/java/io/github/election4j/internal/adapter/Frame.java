@@ -38,7 +38,10 @@ record Frame(Kind kind, long number, int callee, String group, byte[] body) {
 
   private static final int MAGIC = 0x45344a42;
 
-  /** The maximum number of characters in the reason of a refusal. At three bytes per character, a refusal still fits into the smallest message size that a transport may declare. */
+  /**
+   * The maximum number of characters in the reason of a refusal. At three bytes per character, a
+   * refusal still fits into the smallest message size that a transport may declare.
+   */
   private static final int MAX_REASON_LENGTH = 300;
 
   /** The kind of a frame. The ordinal is the code on the wire, so the order must not change. */

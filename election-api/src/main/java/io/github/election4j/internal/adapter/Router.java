@@ -26,10 +26,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
-/** Routes each request that arrives at one address to the local member of the request's group. Thread-safe. */
+/**
+ * Routes each request that arrives at one address to the local member of the request's group.
+ * Thread-safe.
+ */
 public final class Router {
 
-  /** The number of recent replies that are cached for each group. Replies to admin commands and other replies are counted separately. */
+  /**
+   * The number of recent replies that are cached for each group. Replies to admin commands and
+   * other replies are counted separately.
+   */
   private static final int MAX_REPLIES = 16;
 
   /** Receives the requests of one group. A failed future is sent to the caller as a refusal. */
@@ -46,7 +52,9 @@ public final class Router {
     this.maxFrameBytes = maxFrameBytes;
   }
 
-  /** Adds the route to a member. Returns false if the group already has a member at this address. */
+  /**
+   * Adds the route to a member. Returns false if the group already has a member at this address.
+   */
   public boolean tryAdd(String group, String memberId, Receiver receiver) {
     return routes.putIfAbsent(group, new Route(new WireCodec(group), memberId, receiver)) == null;
   }
@@ -59,7 +67,10 @@ public final class Router {
     return routes.isEmpty();
   }
 
-  /** Answers a request like {@link ByteTransport.Handler#handle(byte[], Caller)}. The returned future never fails. */
+  /**
+   * Answers a request like {@link ByteTransport.Handler#handle(byte[], Caller)}. The returned
+   * future never fails.
+   */
   public CompletableFuture<byte[]> answer(byte[] bytes, Caller caller) {
     Optional<Frame> decoded = Frame.decode(bytes, maxFrameBytes).filter(Frame::isRequest);
     if (decoded.isEmpty()) {
@@ -115,7 +126,10 @@ public final class Router {
     private final int calleeHash;
     private final Receiver receiver;
 
-    /** The replies to admin commands. They are cached separately, because replies to heartbeats would soon evict them. */
+    /**
+     * The replies to admin commands. They are cached separately, because replies to heartbeats
+     * would soon evict them.
+     */
     private final RecentReplies commands = new RecentReplies();
 
     private final RecentReplies others = new RecentReplies();
@@ -152,7 +166,9 @@ public final class Router {
   }
 
   /**
-   * Caches recent replies, so that a duplicate request gets the same reply as the original. Otherwise the member would refuse a duplicate heartbeat or resignation, and the caller could mistake that refusal for the result of its request.
+   * Caches recent replies, so that a duplicate request gets the same reply as the original.
+   * Otherwise the member would refuse a duplicate heartbeat or resignation, and the caller could
+   * mistake that refusal for the result of its request.
    */
   private static final class RecentReplies {
     private final Map<Long, CompletableFuture<Reply>> byNumber = new ConcurrentHashMap<>();

@@ -20,13 +20,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** An address that the elections of this process share. The address is served from the start of the first election until the last election has closed. */
+/**
+ * An address that the elections of this process share. The address is served from the start of the
+ * first election until the last election has closed.
+ */
 final class SharedAddress {
 
   /** How long an election waits while another election starts or stops serving the address. */
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Identifies a shared address. The key contains the transport's name instead of the instance, because {@code ServiceLoader} creates a new instance for each election. */
+  /**
+   * Identifies a shared address. The key contains the transport's name instead of the instance,
+   * because {@code ServiceLoader} creates a new instance for each election.
+   */
   private record Key(String transport, String address) {}
 
   private static final Map<Key, SharedAddress> OPEN = new ConcurrentHashMap<>();
@@ -34,7 +40,9 @@ final class SharedAddress {
   private final Key key;
   private final Router router;
 
-  /** Held while the {@link ByteTransport} starts or stops serving. Requests do not take this lock. */
+  /**
+   * Held while the {@link ByteTransport} starts or stops serving. Requests do not take this lock.
+   */
   private final ReentrantLock lock = new ReentrantLock();
 
   private Optional<AutoCloseable> server = Optional.empty();
@@ -107,7 +115,10 @@ final class SharedAddress {
     }
   }
 
-  /** Removes a member without blocking. The returned future completes at once if other members still use the address, and otherwise when the transport has stopped serving. */
+  /**
+   * Removes a member without blocking. The returned future completes at once if other members still
+   * use the address, and otherwise when the transport has stopped serving.
+   */
   CompletableFuture<Void> leave(String group) {
     router.remove(group);
     return router.isEmpty()

@@ -11,8 +11,8 @@
  * callee:  ByteTransport.serve, and then SharedAddress, Router, the engine's handler
  * </pre>
  *
- * <p>{@code Frame}, {@code Calls} and {@code Router} implement the whole protocol. They never block,
- * read no clock and start no thread, so the simulations can run them. The other classes add the
- * threads, the timeouts and closing.
+ * <p>{@code Frame}, {@code Calls} and {@code Router} implement the whole protocol. They never
+ * block, read no clock and start no thread, so the simulations can run them. The other classes add
+ * the threads, the timeouts and closing.
  */
 package io.github.election4j.internal.adapter;

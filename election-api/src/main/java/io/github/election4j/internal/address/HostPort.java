@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 
 /**
  * An address in the form {@code HOST:PORT} or {@code [IPV6]:PORT}. Both parts keep their spelling,
- * including brackets and leading zeros, because the id of a replica is derived from the spelling. The factory methods accept any string without throwing.
+ * including brackets and leading zeros, because the id of a replica is derived from the spelling.
+ * The factory methods accept any string without throwing.
  */
 public record HostPort(String host, String port) {
 

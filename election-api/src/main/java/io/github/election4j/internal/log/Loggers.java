@@ -13,9 +13,11 @@ import java.util.Map;
  * Finds loggers that still work while the JVM shuts down.
  *
  * <p>{@code java.util.logging} removes all handlers and levels in a shutdown hook of its own, which
- * runs at the same time as the hook that closes a member. The reset also removes Spring Boot's bridge to the application's log. Therefore each call of {@link #get} saves the handlers and levels of the library's loggers, and
- * during a shutdown the method returns a {@link SavedLogger} instead of the system logger. The
- * configuration of {@code java.util.logging} is only read, never changed.
+ * runs at the same time as the hook that closes a member. The reset also removes Spring Boot's
+ * bridge to the application's log. Therefore each call of {@link #get} saves the handlers and
+ * levels of the library's loggers, and during a shutdown the method returns a {@link SavedLogger}
+ * instead of the system logger. The configuration of {@code java.util.logging} is only read, never
+ * changed.
  *
  * @since 0.1
  */
@@ -35,7 +37,9 @@ public final class Loggers {
   private Loggers() {}
 
   /**
-   * Returns the logger for one log message. Do not cache the logger, because a shutdown may begin before the next message. Like a logger, this method may block, so call it only on a thread that writes the log.
+   * Returns the logger for one log message. Do not cache the logger, because a shutdown may begin
+   * before the next message. Like a logger, this method may block, so call it only on a thread that
+   * writes the log.
    *
    * @param name one of the constants of this class
    * @return the system logger, or its substitute during a shutdown
@@ -61,7 +65,8 @@ public final class Loggers {
   }
 
   /**
-   * Returns whether the JVM is shutting down. The result becomes true before any shutdown hook starts.
+   * Returns whether the JVM is shutting down. The result becomes true before any shutdown hook
+   * starts.
    *
    * @return true once the shutdown has begun
    */

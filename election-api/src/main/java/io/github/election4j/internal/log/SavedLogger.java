@@ -21,7 +21,9 @@ import java.util.logging.SocketHandler;
 import java.util.logging.StreamHandler;
 
 /**
- * Writes to the handlers that a logger of {@code java.util.logging} had before the shutdown. The JDK closes these handlers, but the console handler and the bridges to other frameworks still work after they are closed. If a handler no longer works, the message is written to standard error.
+ * Writes to the handlers that a logger of {@code java.util.logging} had before the shutdown. The
+ * JDK closes these handlers, but the console handler and the bridges to other frameworks still work
+ * after they are closed. If a handler no longer works, the message is written to standard error.
  *
  * <p>This is the only class of the library that needs the module {@code java.logging}.
  */

@@ -11,9 +11,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The state of one job, as the cluster stores it. Only a leader writes a record, and each write has a
- * higher {@link Version}. So a merge keeps the record with the higher version, which makes merging
- * idempotent and independent of the order.
+ * The state of one job, as the cluster stores it. Only a leader writes a record, and each write has
+ * a higher {@link Version}. So a merge keeps the record with the higher version, which makes
+ * merging idempotent and independent of the order.
  */
 public record JobRecord(
     String name,
@@ -29,16 +29,25 @@ public record JobRecord(
   static final int MAX_SCHEDULE_LENGTH = 96;
 
   /**
-   * The name of the one record that belongs to no job. A new leader writes this record if it is in doubt, which means that the records may lack ticks that have started. The record covers the time up to the start of that leadership. It {@linkplain #isClosed is closed}, so no version of the library lists it as a job.
+   * The name of the one record that belongs to no job. A new leader writes this record if it is in
+   * doubt, which means that the records may lack ticks that have started. The record covers the
+   * time up to the start of that leadership. It {@linkplain #isClosed is closed}, so no version of
+   * the library lists it as a job.
    */
   public static final String DOUBT = "\0doubt";
 
-  /** This string and {@link #AT_LEAST_ONCE} are parts of {@code schedule} in every version of the library. A member that has not scheduled the job uses them to recognize the kind of job. */
+  /**
+   * This string and {@link #AT_LEAST_ONCE} are parts of {@code schedule} in every version of the
+   * library. A member that has not scheduled the job uses them to recognize the kind of job.
+   */
   private static final String FIXED_DELAY = "with a delay of ";
 
   private static final String AT_LEAST_ONCE = ", at least once within ";
 
-  /** The term of the leader that wrote a record, and the sequence number of that write in the leader's process. */
+  /**
+   * The term of the leader that wrote a record, and the sequence number of that write in the
+   * leader's process.
+   */
   public record Version(long term, long sequence) {
 
     boolean isAfter(Version other) {
@@ -65,7 +74,10 @@ public record JobRecord(
     }
   }
 
-  /** The latest run of a job. Once {@code ended} is true, the record's {@code lastOutcome} is the outcome of this run. */
+  /**
+   * The latest run of a job. Once {@code ended} is true, the record's {@code lastOutcome} is the
+   * outcome of this run.
+   */
   public record Start(
       Instant scheduledTime, Instant startTime, String memberId, long term, boolean ended)
       implements JobStatus.Run {}
@@ -114,7 +126,9 @@ public record JobRecord(
   }
 
   /**
-   * Returns whether the job has nothing left to run or to report. A job whose last outcome is unknown is not closed, because a leader that has not scheduled the job cannot compute the job's next tick.
+   * Returns whether the job has nothing left to run or to report. A job whose last outcome is
+   * unknown is not closed, because a leader that has not scheduled the job cannot compute the job's
+   * next tick.
    */
   public boolean isClosed() {
     return plan.next.isEmpty()
@@ -122,7 +136,10 @@ public record JobRecord(
         && !lastOutcome.equals(Optional.of(Outcome.UNKNOWN));
   }
 
-  /** Returns whether the job has {@code atLeastOnceWithin}. Also returns true if {@code schedule} may have been truncated, because the missing part may contain that option. */
+  /**
+   * Returns whether the job has {@code atLeastOnceWithin}. Also returns true if {@code schedule}
+   * may have been truncated, because the missing part may contain that option.
+   */
   public boolean mayRepeat() {
     return schedule.contains(AT_LEAST_ONCE) || schedule.length() == MAX_SCHEDULE_LENGTH;
   }

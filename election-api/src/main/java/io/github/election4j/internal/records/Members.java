@@ -9,12 +9,15 @@ import io.github.election4j.wire.ConfigurationMember;
 import java.util.Optional;
 
 /**
- * A snapshot of a member's view of its cluster. {@code leader} is the elected leader, which may be inactive.
+ * A snapshot of a member's view of its cluster. {@code leader} is the elected leader, which may be
+ * inactive.
  */
 public record Members(
     String self, long term, Optional<String> leader, Configuration configuration) {
 
-  /** Returns the identity of a member, or 0 if the configuration records no identity for the member. */
+  /**
+   * Returns the identity of a member, or 0 if the configuration records no identity for the member.
+   */
   public long identityOf(String member) {
     return configuration
         .member(member)
@@ -24,7 +27,9 @@ public record Members(
   }
 
   /**
-   * Returns whether a sender has presented its recorded identity, or has no recorded identity. Safety: without TLS, anyone can claim the leader's id and learn the leader's term, but only members know the leader's identity (design, section 12 rule 1).
+   * Returns whether a sender has presented its recorded identity, or has no recorded identity.
+   * Safety: without TLS, anyone can claim the leader's id and learn the leader's term, but only
+   * members know the leader's identity (design, section 12 rule 1).
    */
   public boolean isGenuine(String sender, long identity) {
     return identityOf(sender) == 0 || identityOf(sender) == identity;

@@ -4,7 +4,10 @@
  */
 package io.github.election4j.internal.records;
 
-/** The result of a new leader's read: whether the records contain all ticks that earlier leaders have started. */
+/**
+ * The result of a new leader's read: whether the records contain all ticks that earlier leaders
+ * have started.
+ */
 public sealed interface ReadResult {
 
   /** The records contain every tick that has started. */
@@ -13,6 +16,9 @@ public sealed interface ReadResult {
   /** An earlier leader may have started a tick that the records do not contain. */
   record InDoubt() implements ReadResult {}
 
-  /** An earlier leader kept no records, and is assumed to have run all ticks up to the monotonic time {@code nanos}. */
+  /**
+   * An earlier leader kept no records, and is assumed to have run all ticks up to the monotonic
+   * time {@code nanos}.
+   */
   record AssumedUntil(long nanos) implements ReadResult {}
 }

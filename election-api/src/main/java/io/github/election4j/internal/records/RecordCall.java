@@ -4,7 +4,10 @@
  */
 package io.github.election4j.internal.records;
 
-/** A request for another member. The caller sends the request to {@code peer}, and reports the result to {@code receiver}. */
+/**
+ * A request for another member. The caller sends the request to {@code peer}, and reports the
+ * result to {@code receiver}.
+ */
 public record RecordCall(String peer, RecordMessage request, Receiver receiver) {
 
   /** Receives the result of a call. Exactly one of these methods must be called. */
@@ -14,7 +17,10 @@ public record RecordCall(String peer, RecordMessage request, Receiver receiver) 
 
     void onFailure(long nowNanos);
 
-    /** Reports that the peer is a <em>legacy</em> member: its version of the library or its transport does not support envelopes. */
+    /**
+     * Reports that the peer is a <em>legacy</em> member: its version of the library or its
+     * transport does not support envelopes.
+     */
     void onUnsupported();
   }
 }

@@ -27,8 +27,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Encodes a {@link RecordMessage} as an {@link Envelope}, and decodes it. {@link #KINDS} defines the kind of the envelope. The field types below are those of the manual's protocol page, except that {@code text} uses the modified UTF-8 of
- * {@link java.io.DataInput}. A time is a long of seconds since 1970 and an int of nanoseconds.
+ * Encodes a {@link RecordMessage} as an {@link Envelope}, and decodes it. {@link #KINDS} defines
+ * the kind of the envelope. The field types below are those of the manual's protocol page, except
+ * that {@code text} uses the modified UTF-8 of {@link java.io.DataInput}. A time is a long of
+ * seconds since 1970 and an int of nanoseconds.
  *
  * <pre>
  * Body     identity, term, after, through, memory.configuration, memory.completeTerm: long each;
@@ -43,14 +45,18 @@ import java.util.Optional;
 public final class RecordCodec {
 
   /**
-   * The maximum size of the records in one message, in bytes. A heartbeat can be queued behind an envelope on the same connection. At 0.5 Mbit/s, this size delays the heartbeat by 260 ms, whereas 192 KiB would let the lease expire.
+   * The maximum size of the records in one message, in bytes. A heartbeat can be queued behind an
+   * envelope on the same connection. At 0.5 Mbit/s, this size delays the heartbeat by 260 ms,
+   * whereas 192 KiB would let the lease expire.
    */
   public static final int MAX_RECORDS_BYTES = 16 * 1_024;
 
   /** The number of bytes in a body before the first record. */
   private static final int BODY_HEADER_BYTES = 50;
 
-  /** The encoded size of a record with all optional fields, excluding the characters of its strings. */
+  /**
+   * The encoded size of a record with all optional fields, excluding the characters of its strings.
+   */
   private static final int FIXED_BYTES = 128;
 
   /** The kinds of messages. The index in this list, plus 1, is the kind of the envelope. */
@@ -68,7 +74,10 @@ public final class RecordCodec {
   private static final List<Outcome> OUTCOMES =
       List.of(Outcome.SUCCEEDED, Outcome.FAILED, Outcome.INTERRUPTED, Outcome.UNKNOWN);
 
-  /** The limit of a time, in seconds before or after 1970. It is the range of {@code LocalDate} minus a margin, so that applying a time zone or adding a duration does not overflow. */
+  /**
+   * The limit of a time, in seconds before or after 1970. It is the range of {@code LocalDate}
+   * minus a margin, so that applying a time zone or adding a duration does not overflow.
+   */
   private static final long MAX_SECONDS = 31_000_000_000_000_000L;
 
   private interface Writer<T> {
@@ -81,12 +90,17 @@ public final class RecordCodec {
 
   private RecordCodec() {}
 
-  /** Returns the number of bytes available for records in an envelope whose body is limited to {@code maxBodyBytes}. */
+  /**
+   * Returns the number of bytes available for records in an envelope whose body is limited to
+   * {@code maxBodyBytes}.
+   */
   public static int maxRecordsBytes(int maxBodyBytes) {
     return Math.min(maxBodyBytes - BODY_HEADER_BYTES, MAX_RECORDS_BYTES);
   }
 
-  /** Returns the maximum encoded size of a job's record, regardless of which member runs the job. */
+  /**
+   * Returns the maximum encoded size of a job's record, regardless of which member runs the job.
+   */
   public static int maxSizeOf(String name, String schedule) {
     JobRecord record = JobRecord.of(name, schedule, Instant.EPOCH, Optional.empty());
     return sizeOf(record) + WireLimits.MAX_NAME_BYTES;
@@ -106,7 +120,9 @@ public final class RecordCodec {
     return bytes;
   }
 
-  /** Encodes a message. {@code identity} is the sender's identity in a request, and 0 in a reply. */
+  /**
+   * Encodes a message. {@code identity} is the sender's identity in a request, and 0 in a reply.
+   */
   public static Envelope encode(String sender, long identity, RecordMessage message) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -180,7 +196,10 @@ public final class RecordCodec {
     return ByteBuffer.wrap(envelope.body()).getLong();
   }
 
-  /** Decodes a message. Throws {@link UnsupportedOperationException} if the kind of the envelope is unknown, because a later version of the library may send further kinds. */
+  /**
+   * Decodes a message. Throws {@link UnsupportedOperationException} if the kind of the envelope is
+   * unknown, because a later version of the library may send further kinds.
+   */
   public static RecordMessage decode(Envelope envelope) throws IOException {
     if (envelope.kind() < 1 || envelope.kind() > KINDS.size()) {
       throw new UnsupportedOperationException("unknown kind of envelope: " + envelope.kind());

@@ -10,7 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The file in which a persistent member saves its job records (design, section 10 rule 9). No safety rule relies on the file, and no method waits for the disk. Thread-safe.
+ * The file in which a persistent member saves its job records (design, section 10 rule 9). No
+ * safety rule relies on the file, and no method waits for the disk. Thread-safe.
  */
 public interface RecordFile {
 
@@ -22,6 +23,9 @@ public interface RecordFile {
     return List.of();
   }
 
-  /** Reports that a record has changed. The next write of the file is due {@code interval} after the previous write, unless it is already due earlier. */
+  /**
+   * Reports that a record has changed. The next write of the file is due {@code interval} after the
+   * previous write, unless it is already due earlier.
+   */
   default void onChanged(Duration interval) {}
 }

@@ -18,21 +18,31 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Replicates the job records during one leadership. The leader first reads the records of the other members, and then sends its own records to all members (design, section 10 rules 2 to 4). At most one call to each peer is in flight, so records that change during a call are batched into the next message.
+ * Replicates the job records during one leadership. The leader first reads the records of the other
+ * members, and then sends its own records to all members (design, section 10 rules 2 to 4). At most
+ * one call to each peer is in flight, so records that change during a call are batched into the
+ * next message.
  */
 public final class RecordLeader {
 
-  /** The interval at which changes are sent to a peer if no run waits for them, or if the peer has no vote. */
+  /**
+   * The interval at which changes are sent to a peer if no run waits for them, or if the peer has
+   * no vote.
+   */
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * The first pause before a call is retried while a tick or the read is waiting. It applies after a failed call, and after a call that was {@link PeerState#TOO_EARLY}.
+   * The first pause before a call is retried while a tick or the read is waiting. It applies after
+   * a failed call, and after a call that was {@link PeerState#TOO_EARLY}.
    */
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** The phases of a leadership, in chronological order. */
   private enum Phase {
-    /** The leader reads the records of its peers. No write is allowed, because it could replace a record that is still unread. */
+    /**
+     * The leader reads the records of its peers. No write is allowed, because it could replace a
+     * record that is still unread.
+     */
     READING,
     /** The records may lack a tick, so the peers are not told to rely on them. */
     IN_DOUBT,
@@ -47,7 +57,10 @@ public final class RecordLeader {
     RESPONSIVE,
     /** The call has reached the peer before the first heartbeat, and is repeated soon. */
     TOO_EARLY,
-    /** The latest call has failed. The peer is sent messages without records, with growing pauses, until it answers. */
+    /**
+     * The latest call has failed. The peer is sent messages without records, with growing pauses,
+     * until it answers.
+     */
     FAILING,
     /** The peer does not support envelopes, and is not called again until it restarts. */
     LEGACY
@@ -74,7 +87,10 @@ public final class RecordLeader {
   /** The voters must get the records up to this position without delay. */
   private long urgentPosition;
 
-  /** Creates an instance for one term. {@code hasFollowed} is true if this process has followed an earlier leader. */
+  /**
+   * Creates an instance for one term. {@code hasFollowed} is true if this process has followed an
+   * earlier leader.
+   */
   RecordLeader(
       RecordStore store, LegacyMembers legacy, boolean hasFollowed, String self, long term) {
     this.hasFollowed = hasFollowed;
@@ -116,7 +132,8 @@ public final class RecordLeader {
   }
 
   /**
-   * Reports that a peer has restarted. The new process may lack records, and may run another version of the library.
+   * Reports that a peer has restarted. The new process may lack records, and may run another
+   * version of the library.
    */
   void onRestarted(String id) {
     Peer peer = peers.get(id);
@@ -135,7 +152,10 @@ public final class RecordLeader {
     return count;
   }
 
-  /** Returns whether the given number of other voters is a majority. This leader is counted in addition if {@code withSelf} is true and the leader is a voter. */
+  /**
+   * Returns whether the given number of other voters is a majority. This leader is counted in
+   * addition if {@code withSelf} is true and the leader is a voter.
+   */
   private boolean isMajority(int others, boolean withSelf) {
     return others + (withSelf && configuration.isVoter(self) ? 1 : 0) >= configuration.quorum();
   }
@@ -143,7 +163,9 @@ public final class RecordLeader {
   // ---- reading
 
   /**
-   * Ends the read as soon as the records are certain to be complete. Otherwise the read ends when a majority and every reachable member have answered. Members without a vote do not count towards a majority, but they are read because they may hold the only remaining records.
+   * Ends the read as soon as the records are certain to be complete. Otherwise the read ends when a
+   * majority and every reachable member have answered. Members without a vote do not count towards
+   * a majority, but they are read because they may hold the only remaining records.
    */
   private void tryEndRead() {
     if (!isReading() || configuration.members().isEmpty()) {
@@ -187,15 +209,20 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns whether a voter with the given {@code memory} counts towards the majority of a read. Safety: a restarted voter may have lost a record that it has confirmed, so the voter counts only after a leader has sent it all records. In addition, two majorities are certain to share a voter only if
-   * their configurations are at most one change apart.
+   * Returns whether a voter with the given {@code memory} counts towards the majority of a read.
+   * Safety: a restarted voter may have lost a record that it has confirmed, so the voter counts
+   * only after a leader has sent it all records. In addition, two majorities are certain to share a
+   * voter only if their configurations are at most one change apart.
    */
   private boolean remembers(Memory memory) {
     return memory.configuration() > 0
         && Math.abs(memory.configuration() - configuration.id().version()) <= 1;
   }
 
-  /** Returns whether a store is complete for the previous term. Only leaders write, so such a store has all records. */
+  /**
+   * Returns whether a store is complete for the previous term. Only leaders write, so such a store
+   * has all records.
+   */
   private boolean hasPreviousTerm(Memory memory) {
     return memory.completeTerm() > 0 && memory.completeTerm() == term - 1;
   }
@@ -211,7 +238,8 @@ public final class RecordLeader {
 
   /**
    * If this leader is in doubt, records that any tick up to {@code gained} may have started. Later
-   * leaders rely on this leader's records, so they must inherit the doubt, even for jobs that this leader has not scheduled. Call this method before any other write.
+   * leaders rely on this leader's records, so they must inherit the doubt, even for jobs that this
+   * leader has not scheduled. Call this method before any other write.
    */
   public void recordDoubt(Instant gained) {
     if (phase == Phase.IN_DOUBT) {
@@ -225,7 +253,10 @@ public final class RecordLeader {
     return phase == Phase.COMPLETE || phase == Phase.FLUSHING;
   }
 
-  /** After a change of the phase or the configuration, schedules a call to each peer. If the records are complete, also updates the {@link Memory} of this member's store. */
+  /**
+   * After a change of the phase or the configuration, schedules a call to each peer. If the records
+   * are complete, also updates the {@link Memory} of this member's store.
+   */
   private void announce() {
     peers.values().forEach(peer -> peer.needsCall = true);
     if (isComplete()) {
@@ -235,7 +266,10 @@ public final class RecordLeader {
 
   // ---- writing
 
-  /** Writes a record and returns its position. An {@code urgent} write is sent to the voters at once. */
+  /**
+   * Writes a record and returns its position. An {@code urgent} write is sent to the voters at
+   * once.
+   */
   public long write(JobRecord record, boolean urgent) {
     store.write(record, term);
     urgentPosition = urgent ? store.position() : urgentPosition;
@@ -243,7 +277,9 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns whether a majority holds the records up to a position. Legacy voters cannot confirm records, so they count towards the majority once every other voter has either confirmed the position or failed.
+   * Returns whether a majority holds the records up to a position. Legacy voters cannot confirm
+   * records, so they count towards the majority once every other voter has either confirmed the
+   * position or failed.
    */
   public boolean isCommitted(long position) {
     int holding = voters(peer -> !peer.isLegacy() && peer.held >= position);
@@ -253,7 +289,8 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns a number that changes whenever the read advances, or the position that a majority holds advances. Returns empty if neither the read nor an urgent write is waiting for the voters.
+   * Returns a number that changes whenever the read advances, or the position that a majority holds
+   * advances. Returns empty if neither the read nor an urgent write is waiting for the voters.
    */
   OptionalLong progress() {
     if (isReading()) {
@@ -274,7 +311,10 @@ public final class RecordLeader {
   }
 
   /**
-   * Sends all records at once, marked as final, which means that no further claim follows in this term. The successor may then rely on these records after this leader has stopped. Returns true when a majority has confirmed the final records, or when all remaining voters are failing or are legacy members.
+   * Sends all records at once, marked as final, which means that no further claim follows in this
+   * term. The successor may then rely on these records after this leader has stopped. Returns true
+   * when a majority has confirmed the final records, or when all remaining voters are failing or
+   * are legacy members.
    */
   public boolean flush() {
     urgentPosition = store.position();
@@ -298,7 +338,10 @@ public final class RecordLeader {
 
   // ---- calls
 
-  /** Passes the calls that are due to {@code calls}, and returns the nanoseconds until the next call is due. */
+  /**
+   * Passes the calls that are due to {@code calls}, and returns the nanoseconds until the next call
+   * is due.
+   */
   long poll(long nowNanos, Consumer<RecordCall> calls) {
     long waitNanos = Long.MAX_VALUE;
     for (Peer peer : peers.values()) {
@@ -328,7 +371,9 @@ public final class RecordLeader {
     /** The position in the peer's store up to which this leader has read the records. */
     private long read;
 
-    /** The {@link Memory} that the peer has reported. Present once all its records have been read. */
+    /**
+     * The {@link Memory} that the peer has reported. Present once all its records have been read.
+     */
     private Optional<Memory> answer = Optional.empty();
 
     /** The position in this leader's store up to which the peer has confirmed the records. */

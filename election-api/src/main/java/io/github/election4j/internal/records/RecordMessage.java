@@ -20,7 +20,9 @@ public record RecordMessage(
 
   /** The kind of a message. {@link RecordCodec} defines the codes on the wire. */
   public enum Kind {
-    /** A new leader asks for the records of a follower, starting after the position {@code after}. */
+    /**
+     * A new leader asks for the records of a follower, starting after the position {@code after}.
+     */
     READ,
     /** A reply to {@link #READ} from a follower that has more records than fit into the reply. */
     SOME_RECORDS,
@@ -29,9 +31,15 @@ public record RecordMessage(
     APPEND,
     /** The follower has all records of its leader up to the position {@code through}. */
     APPENDED,
-    /** A refusal: the receiver of the request does not, or does not yet, follow the sender in the request's term. */
+    /**
+     * A refusal: the receiver of the request does not, or does not yet, follow the sender in the
+     * request's term.
+     */
     NOT_FOLLOWING,
-    /** Asks a leader to keep records. A reply of the same kind confirms that the leader supports records. */
+    /**
+     * Asks a leader to keep records. A reply of the same kind confirms that the leader supports
+     * records.
+     */
     PROBE
   }
 
@@ -40,7 +48,8 @@ public record RecordMessage(
    *
    * @param configuration the version of the configuration in which the store last had all records
    *     of its leader
-   * @param completeTerm the latest term for which the store has every claim, because this process was the leader of that term, or received the final records of that term's leader
+   * @param completeTerm the latest term for which the store has every claim, because this process
+   *     was the leader of that term, or received the final records of that term's leader
    */
   public record Memory(long configuration, long completeTerm) {
 

@@ -22,22 +22,32 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Holds the job records of one member in memory. Each change gets the next <em>position</em>, so the store can list
- * what has changed since a position. Only {@link #find} and {@link #all} may be called from any thread.
+ * Holds the job records of one member in memory. Each change gets the next <em>position</em>, so
+ * the store can list what has changed since a position. Only {@link #find} and {@link #all} may be
+ * called from any thread.
  */
 public final class RecordStore {
 
   static final long MAX_BYTES = 10_000_000;
 
-  /** The heap size of a record, excluding its strings. The records of 10,000 jobs always fit into {@link #MAX_BYTES}. */
+  /**
+   * The heap size of a record, excluding its strings. The records of 10,000 jobs always fit into
+   * {@link #MAX_BYTES}.
+   */
   private static final int RECORD_BYTES = 600;
 
-  /** How long an overdue record is kept. If a deployment removes a job, a rollback within this time still finds the job's record. */
+  /**
+   * How long an overdue record is kept. If a deployment removes a job, a rollback within this time
+   * still finds the job's record.
+   */
   private static final Duration RETENTION = Duration.ofDays(1);
 
   private static final Duration SAVE_INTERVAL = Duration.ofSeconds(1);
 
-  /** The interval at which the records of {@linkplain #isPoller frequent jobs} are saved. These records change constantly, and a later run replaces a lost run anyway. */
+  /**
+   * The interval at which the records of {@linkplain #isPoller frequent jobs} are saved. These
+   * records change constantly, and a later run replaces a lost run anyway.
+   */
   private static final Duration POLLER_INTERVAL = Duration.ofMinutes(1);
 
   private record Entry(JobRecord record, long position) {}
@@ -52,8 +62,8 @@ public final class RecordStore {
   private Memory memory = Memory.NONE;
 
   /**
-   * Creates an empty store. The record of a job that this member has scheduled neither expires nor is evicted. {@code
-   * maxBatchBytes} limits the size of the records in one message.
+   * Creates an empty store. The record of a job that this member has scheduled neither expires nor
+   * is evicted. {@code maxBatchBytes} limits the size of the records in one message.
    */
   public RecordStore(Predicate<String> isScheduledHere, int maxBatchBytes) {
     isKept = isScheduledHere.or(JobRecord.DOUBT::equals);
@@ -80,7 +90,8 @@ public final class RecordStore {
   }
 
   /**
-   * Returns whether the job has a fixed delay, or ticks that are at most {@link #POLLER_INTERVAL} apart.
+   * Returns whether the job has a fixed delay, or ticks that are at most {@link #POLLER_INTERVAL}
+   * apart.
    */
   private static boolean isPoller(JobRecord record) {
     Optional<Instant> limit = record.start().map(run -> run.scheduledTime().plus(POLLER_INTERVAL));
@@ -149,7 +160,9 @@ public final class RecordStore {
   }
 
   /**
-   * Removes expired records, and records of a higher term, which no write in {@code term} could replace. Records of a higher term exist only if terms have decreased, as when a new cluster has formed with a wrong clock.
+   * Removes expired records, and records of a higher term, which no write in {@code term} could
+   * replace. Records of a higher term exist only if terms have decreased, as when a new cluster has
+   * formed with a wrong clock.
    */
   void removeOutdated(long term, Instant now) {
     removeIf(record -> record.version().term() > term || isExpired(record, now));
@@ -172,7 +185,10 @@ public final class RecordStore {
     }
   }
 
-  /** Returns a message with as many of the records after the given position as fit. The message has an empty {@link Memory}. */
+  /**
+   * Returns a message with as many of the records after the given position as fit. The message has
+   * an empty {@link Memory}.
+   */
   RecordMessage changesAfter(long after, Kind kind, long term) {
     List<JobRecord> records = new ArrayList<>();
     long through = position;

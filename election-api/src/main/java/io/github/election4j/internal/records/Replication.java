@@ -13,14 +13,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Replicates the job records for one member. On a follower, this class answers the leader's requests. On the elected leader, it delegates to a {@link RecordLeader}. Nothing is sent until a member has a job. The caller reports each event, and then calls {@link #update} and {@link #poll}. Not thread-safe.
+ * Replicates the job records for one member. On a follower, this class answers the leader's
+ * requests. On the elected leader, it delegates to a {@link RecordLeader}. Nothing is sent until a
+ * member has a job. The caller reports each event, and then calls {@link #update} and {@link
+ * #poll}. Not thread-safe.
  */
 public final class Replication {
 
   private static final long PROBE_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long SWEEP_NANOS = TimeUnit.HOURS.toNanos(1);
 
-  /** The time after the start during which no record expires, because a record's job may not be registered yet. */
+  /**
+   * The time after the start during which no record expires, because a record's job may not be
+   * registered yet.
+   */
   private static final long STARTUP_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final RecordStore store;
@@ -50,7 +56,10 @@ public final class Replication {
     this.legacy = legacy;
   }
 
-  /** Reports that the cluster needs records, because this member has a job, or its {@code Timetable} has begun an active leadership. */
+  /**
+   * Reports that the cluster needs records, because this member has a job, or its {@code Timetable}
+   * has begun an active leadership.
+   */
   public void onNeeded() {
     wanted = true;
   }
@@ -59,7 +68,9 @@ public final class Replication {
     leader.ifPresent(own -> own.onRestarted(id));
   }
 
-  /** Returns the {@link RecordLeader} if this member is the elected leader and its read has ended. */
+  /**
+   * Returns the {@link RecordLeader} if this member is the elected leader and its read has ended.
+   */
   public Optional<RecordLeader> writer() {
     return leader.filter(own -> !own.isReading());
   }
@@ -74,7 +85,9 @@ public final class Replication {
     return hasLeader && isCaughtUp;
   }
 
-  /** Applies the current term, leader and configuration, and periodically removes outdated records. */
+  /**
+   * Applies the current term, leader and configuration, and periodically removes outdated records.
+   */
   public void update(Members members, long nowNanos, Instant wall) {
     // Safety: a new identity means that this replica has joined another cluster. Reset the Memory,
     // because similar configuration versions in two different clusters do not imply a common voter.
@@ -107,7 +120,8 @@ public final class Replication {
   }
 
   /**
-   * Answers a request from {@code sender}. {@link #update} must have been called with the same {@code members}.
+   * Answers a request from {@code sender}. {@link #update} must have been called with the same
+   * {@code members}.
    */
   public RecordMessage answer(String sender, RecordMessage request, Members members) {
     if (request.kind() == Kind.PROBE) {
@@ -149,12 +163,18 @@ public final class Replication {
     return RecordMessage.of(Kind.APPENDED, term, held);
   }
 
-  /** Records the end of a run after this member's leadership in {@code ledTerm} has ended. A later leader's record of the same job takes precedence. */
+  /**
+   * Records the end of a run after this member's leadership in {@code ledTerm} has ended. A later
+   * leader's record of the same job takes precedence.
+   */
   public void writeLate(JobRecord record, long ledTerm) {
     store.write(record, ledTerm);
   }
 
-  /** Passes the calls that are due to {@code calls}, and returns the nanoseconds until the next call is due. */
+  /**
+   * Passes the calls that are due to {@code calls}, and returns the nanoseconds until the next call
+   * is due.
+   */
   public long poll(Members members, long nowNanos, Consumer<RecordCall> calls) {
     if (leader.isPresent()) {
       return leader.get().poll(nowNanos, calls);
@@ -178,7 +198,10 @@ public final class Replication {
     return Long.MAX_VALUE;
   }
 
-  /** Finds out whether the leader of one term keeps records. A follower must ask, because a leader that supports records sends none until they are needed. */
+  /**
+   * Finds out whether the leader of one term keeps records. A follower must ask, because a leader
+   * that supports records sends none until they are needed.
+   */
   private final class Probe implements RecordCall.Receiver {
 
     private final long leaderTerm;

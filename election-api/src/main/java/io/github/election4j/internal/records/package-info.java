@@ -5,6 +5,7 @@
 /**
  * Keeps one record for each scheduled job in the memory of all members (design, section 10). The
  * package is pure: it reads no clock, starts no thread and sends nothing itself. Read {@code
- * Replication} first. The package {@code internal.schedule} uses the records to decide which runs start. Not part of the API.
+ * Replication} first. The package {@code internal.schedule} uses the records to decide which runs
+ * start. Not part of the API.
  */
 package io.github.election4j.internal.records;

@@ -7,9 +7,13 @@ package io.github.election4j.internal.report;
 import io.github.election4j.wire.ControlReply.StatusReply;
 
 /**
- * The flags that a probe needs regardless of the {@code allow-admin} setting. A {@link StatusReply} is the only reply that every caller can get, and that released record has no unused field. The flags are therefore encoded as bits in the incarnation of the reply's sender. A member of an older version sends 0 there, so all of its flags are false.
+ * The flags that a probe needs regardless of the {@code allow-admin} setting. A {@link StatusReply}
+ * is the only reply that every caller can get, and that released record has no unused field. The
+ * flags are therefore encoded as bits in the incarnation of the reply's sender. A member of an
+ * older version sends 0 there, so all of its flags are false.
  *
- * @param stalled whether the member is a replica that will not become ready by waiting, because the cluster is full or no leader has appeared within the time that a bootstrap takes
+ * @param stalled whether the member is a replica that will not become ready by waiting, because the
+ *     cluster is full or no leader has appeared within the time that a bootstrap takes
  * @param handingOver whether the member is a leader whose hand-over waits for jobs or tasks
  */
 public record StatusFlags(boolean stalled, boolean handingOver) {

@@ -120,8 +120,8 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Returns the error in the list, with advice on how to fix it; empty if the list is valid. Blocks for lookups, for at
-   * most {@link #PATIENCE}.
+   * Returns the error in the list, with advice on how to fix it; empty if the list is valid. Blocks
+   * for lookups, for at most {@link #PATIENCE}.
    *
    * @param onLoopback whether the user intentionally runs the replicas on loopback addresses
    */

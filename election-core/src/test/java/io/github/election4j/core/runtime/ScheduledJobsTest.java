@@ -149,7 +149,8 @@ class ScheduledJobsTest {
 
     @Test
     @DisplayName(
-        "is listed by members that lack it, and repeated by a successor after an interrupt")
+        "A scheduled job is listed on members that have not registered it, and a successor repeats"
+            + " its interrupted run")
     void records() throws Exception {
       InMemoryCluster cluster =
           InMemoryCluster.builder()
