@@ -152,8 +152,9 @@ public final class RecordCodec {
   public static void write(DataOutputStream out, JobRecord record) throws IOException {
     Writer<Instant> time =
         instant -> {
-          out.writeLong(clamp(instant).getEpochSecond());
-          out.writeInt(instant.getNano());
+          Instant clamped = clamp(instant);
+          out.writeLong(clamped.getEpochSecond());
+          out.writeInt(clamped.getNano());
         };
     out.writeUTF(record.name());
     out.writeUTF(record.schedule());
