@@ -260,4 +260,19 @@ class ArchitectureTest {
     violations.remove(PATH_AS_TEXT);
     assertEquals(List.of(), violations);
   }
+
+  @Test
+  @DisplayName("In election-api, only the three packages of jobs use those packages")
+  void jobPackagesAreSeparate() throws IOException {
+    Pattern jobs = Pattern.compile("internal[./](work|schedule|records)[./]");
+    List<Path> others =
+        Project.files(".java").stream()
+            .filter(file -> file.startsWith(Project.ROOT.resolve("election-api/src/main")))
+            .filter(file -> !jobs.matcher(file.toString().replace('\\', '/')).find())
+            .toList();
+    assertTrue(others.size() > 100, others::toString);
+    for (Path file : others) {
+      assertFalse(jobs.matcher(Files.readString(file)).find(), file::toString);
+    }
+  }
 }
