@@ -1,0 +1,35 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.nightly;
+
+import io.github.election4j.Election;
+import io.github.election4j.Leader;
+import java.time.LocalDate;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class ReportController {
+  private final Election election;
+  private final ReportWriter writer;
+
+  ReportController(Election election, ReportWriter writer) {
+    this.election = election;
+    this.writer = writer;
+  }
+
+  @PostMapping("/reports/{day}")
+  ResponseEntity<String> runByHand(@PathVariable("day") String day) throws Exception {
+    LocalDate date = LocalDate.parse(day);
+    if (election.runJobIfLeader(NightlyReport.NAME, job -> writer.write(date))) {
+      return ResponseEntity.ok("The report is written.");
+    }
+    String leader = election.leader().map(Leader::id).orElse("unknown");
+    return ResponseEntity.status(409)
+        .body(election.isLeader() ? "The report is already running." : "The leader is " + leader);
+  }
+}
