@@ -30,7 +30,7 @@ public interface LeadershipTask {
    * over.
    *
    * @param leadership the leadership; never null
-   * @throws Exception if the task fails. The exception is logged as a warning, counted in {@link
+   * @throws Exception if the task fails. The exception is logged at ERROR, counted in {@link
    *     Election#tasks()} and handled according to the {@link OnFailure} policy. An exception
    *     thrown after the leadership has ended does not count as a failure
    */

@@ -55,7 +55,7 @@ public final class RecordsRun implements Run {
 
   private final Timeline timeline = new Timeline();
   private final Random random;
-  private final Map<String, Process> processes = new TreeMap<>();
+  private final Map<String, Node> processes = new TreeMap<>();
   private final Set<String> unreachable = new TreeSet<>();
   private final List<Write> pending = new ArrayList<>();
   private final List<JobRecord> committed = new ArrayList<>();
@@ -67,7 +67,7 @@ public final class RecordsRun implements Run {
 
   public RecordsRun(long seed) {
     random = new Random(new SplittableRandom(seed).nextLong());
-    IDS.forEach(id -> processes.put(id, new Process(viewOf(id, Optional.empty()))));
+    IDS.forEach(id -> processes.put(id, new Node(viewOf(id, Optional.empty()))));
   }
 
   @Override
@@ -91,9 +91,9 @@ public final class RecordsRun implements Run {
         case 7 -> unreachable.remove(id);
         case 8 -> processes.get(id).flush();
         case 9, 10 -> sendHeartbeat(id);
-        default -> processes.values().forEach(Process::write);
+        default -> processes.values().forEach(Node::write);
       }
-      processes.values().forEach(Process::poll);
+      processes.values().forEach(Node::poll);
       timeline.runUntil(timeline.now() + random.nextLong(200 * MILLISECOND));
     }
   }
@@ -150,8 +150,7 @@ public final class RecordsRun implements Run {
   /** The member keeps its term and its configuration, and loses its records. */
   private void restart(String id) {
     Members old = processes.get(id).view;
-    processes.put(
-        id, new Process(new Members(id, old.term(), Optional.empty(), old.configuration())));
+    processes.put(id, new Node(new Members(id, old.term(), Optional.empty(), old.configuration())));
     processes.values().forEach(process -> process.replication.onPeerRestarted(id));
   }
 
@@ -165,7 +164,7 @@ public final class RecordsRun implements Run {
     }
   }
 
-  private final class Process {
+  private final class Node {
     private final RecordStore store = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
     private final Replication replication = new Replication(store, new LegacyMembers());
     private Members view;
@@ -176,7 +175,7 @@ public final class RecordsRun implements Run {
     private long readTerm;
     private long flushedTerm;
 
-    Process(Members view) {
+    Node(Members view) {
       this.view = view;
       replication.onNeeded();
     }
@@ -267,7 +266,7 @@ public final class RecordsRun implements Run {
     }
 
     private void send(RecordCall call) {
-      Process peer = processes.get(call.peer());
+      Node peer = processes.get(call.peer());
       afterDelay(
           () -> {
             Optional<RecordMessage> reply = peer.answer(view.self(), call.request());

@@ -9,6 +9,7 @@ import static java.util.Objects.requireNonNull;
 import io.github.election4j.internal.schedule.Now;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,7 +45,7 @@ final class ManualClock {
   }
 
   private void runDueTimers() {
-    for (Timer timer : timers) {
+    for (Timer timer : List.copyOf(timers)) {
       if (timer.atNanos() - nanos.get() <= 0 && timers.remove(timer)) {
         timer.task().run();
       }
