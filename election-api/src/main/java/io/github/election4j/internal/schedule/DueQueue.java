@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The jobs that wait for a time, in the order of that time. Each operation costs at most the
- * logarithm of their number. Ticks are ordered by the wall clock and delays by the monotonic clock,
- * so a change of the offset between the clocks reorders nothing.
+ * A queue of jobs, ordered by the time at which each job is due. Adding or removing a job takes
+ * logarithmic time. Ticks are ordered by the wall clock and delays by the monotonic clock, so a
+ * change of the offset between the two clocks does not reorder the entries.
  */
 final class DueQueue<J> {
 
@@ -60,12 +60,15 @@ final class DueQueue<J> {
     }
   }
 
-  /** No tick counts as due before this time. */
+  /** Keeps all ticks from becoming due before the monotonic time {@code nanos}. */
   void pauseTicksUntil(long nanos) {
     ticksPausedUntil = OptionalLong.of(nanos);
   }
 
-  /** Zero or less if a job is due; {@link Long#MAX_VALUE} if there is no job. */
+  /**
+   * Returns the time until the first job is due. The result is zero or less if a job is already
+   * due, and {@link Long#MAX_VALUE} if the queue is empty.
+   */
   long nanosUntilFirst(Now now) {
     long untilTick = byWall.isEmpty() ? Long.MAX_VALUE : now.nanosUntil(byWall.first().time());
     long pauseNanos = ticksPausedUntil.orElse(now.nanos()) - now.nanos();
@@ -76,7 +79,7 @@ final class DueQueue<J> {
     return byNanos.isEmpty() ? Long.MAX_VALUE : byNanos.first().time() - now.nanos();
   }
 
-  /** Removes and returns the jobs whose time has come. */
+  /** Removes and returns the jobs that are due. */
   List<J> takeDue(Now now) {
     List<J> due = new ArrayList<>();
     while (nanosUntilFirst(now) <= 0) {

@@ -12,20 +12,25 @@ import java.util.OptionalLong;
 import java.util.SequencedSet;
 
 /**
- * Decides which jobs may still start in a hand-over (design, section 10 rule 7). A job starts only
- * if it is known to be short: beside work that was under way when the hand-over began, and that has
- * already taken twice as long as the job does. So a poller continues beside a report, and the jobs
- * cannot keep each other going.
+ * Decides which jobs may still start during a hand-over (design, section 10 rule 7). A job starts
+ * only while work from before the hand-over is still running, and only if that work has already
+ * taken twice the job's known duration. For example, a short polling job keeps running while the
+ * hand-over waits for a long report. Runs that start during the hand-over allow no further starts,
+ * so the jobs cannot prolong the hand-over indefinitely.
  */
 final class HandOverStarts {
 
   /**
-   * How far a hand-over to a legacy member keeps away from a tick, to cover a heartbeat interval
-   * and clock skew. Such a member assumes that all ticks have run up to the last heartbeat.
+   * The minimum time between a tick and a hand-over to a legacy member. A legacy member assumes
+   * that all ticks up to the last heartbeat have run, so the margin must cover a heartbeat interval
+   * and clock skew.
    */
   private static final long MARGIN_NANOS = Duration.ofMillis(200).toNanos();
 
-  /** Long enough to wait for a tick that is close, and for the margin after that tick. */
+  /**
+   * The maximum length of the pause before a hand-over to a legacy member. It is long enough to
+   * wait for an imminent tick, and for the margin after that tick.
+   */
   private static final long MAX_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
   private final long beganNanos;
@@ -33,12 +38,12 @@ final class HandOverStarts {
   /** When the remaining runs are interrupted. No run starts after this time. */
   final long interruptNanos;
 
-  /** The runs that were under way at the beginning and still are, from the oldest. */
+  /** The runs that started before the hand-over and have not ended, oldest first. */
   private final SequencedSet<StartedRun> awaited;
 
   private boolean otherWorkEnded;
 
-  /** When the pause for a legacy successor began. */
+  /** When the pause before a hand-over to a legacy member began, or empty if it has not begun. */
   private OptionalLong pauseNanos = OptionalLong.empty();
 
   HandOverStarts(Collection<StartedRun> running, long nowNanos, long interruptNanos) {
@@ -47,7 +52,9 @@ final class HandOverStarts {
     this.interruptNanos = interruptNanos;
   }
 
-  /** The member's tasks and calls have ended, and so have the runs of its earlier terms. */
+  /**
+   * Records that the member's tasks and calls have ended, as have the runs of its earlier terms.
+   */
   void onOtherWorkEnded() {
     otherWorkEnded = true;
   }
@@ -60,7 +67,10 @@ final class HandOverStarts {
     awaited.remove(run);
   }
 
-  /** Zero or less if a job that is due may start; {@link JobState#NEVER} if it never will. */
+  /**
+   * Returns the time until a job that is due may start. The result is zero or less if the job may
+   * start now, and {@link JobState#NEVER} if it may not start in this hand-over.
+   */
   long nanosUntilAllowed(JobState job, Optional<Duration> knownDuration, Now now) {
     long neededNanos = 2 * knownDuration.map(Duration::toNanos).orElse(0L);
     if (neededNanos < 0 || neededNanos >= interruptNanos - now.nanos()) {
@@ -78,7 +88,10 @@ final class HandOverStarts {
     return neededNanos - (now.nanos() - oldestNanos);
   }
 
-  /** Begins the pause for a legacy successor, and returns false if it has begun before. */
+  /**
+   * Begins the pause before a hand-over to a legacy member. Returns false if the pause has already
+   * begun.
+   */
   boolean tryBeginPause(Now now) {
     boolean begins = pauseNanos.isEmpty();
     pauseNanos = begins ? OptionalLong.of(now.nanos()) : pauseNanos;
@@ -86,7 +99,8 @@ final class HandOverStarts {
   }
 
   /**
-   * Zero or less outside of the pause. In the pause, punctual ticks start however long they are.
+   * Returns the remaining time of the pause, or zero or less if no pause is in progress. During the
+   * pause, a tick that is on time starts regardless of how long its job takes.
    */
   long nanosLeftOfPause(Now now) {
     return pauseNanos.isEmpty()
@@ -95,7 +109,10 @@ final class HandOverStarts {
             MAX_PAUSE_NANOS - (now.nanos() - pauseNanos.getAsLong()), interruptNanos - now.nanos());
   }
 
-  /** Positive while a tick is too close for a hand-over: the time after which to ask again. */
+  /**
+   * If the previous or the next tick is too close for a hand-over to a legacy member, returns the
+   * time after which to check again. Otherwise returns zero or less.
+   */
   static long nanosUntilClear(Ticks ticks, Now now) {
     long untilNext =
         ticks.next().map(now::nanosUntil).filter(time -> time > 0).orElse(JobState.NEVER);
@@ -105,7 +122,7 @@ final class HandOverStarts {
             .map(tick -> -now.nanosUntil(tick))
             .filter(time -> time >= 0)
             .orElse(JobState.NEVER);
-    // With frequent ticks the margin shrinks, so that half of the time remains clear.
+    // With frequent ticks the margin shrinks, so that a hand-over is possible half of the time.
     long margin = Math.min(MARGIN_NANOS, untilNext / 4 + sinceLast / 4);
     return untilNext < margin ? untilNext : margin - sinceLast;
   }

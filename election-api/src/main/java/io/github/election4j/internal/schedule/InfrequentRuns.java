@@ -15,14 +15,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Logs the start and the end of the runs of infrequent jobs, so that the log shows whether a
- * nightly job has run. Not thread-safe.
+ * Logs the start and the end of each run of an infrequent job, so that an operator can see in the
+ * log whether a nightly job has run. Not thread-safe.
  */
 final class InfrequentRuns {
   private static final Duration MIN_PERIOD = Duration.ofHours(1);
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** 10,000 jobs with the same tick would overflow the log's queue, which then drops warnings. */
+  /**
+   * Limits the number of logged runs. Otherwise 10,000 jobs with the same tick would overflow the
+   * log's queue, which would then drop warnings.
+   */
   private static final int MAX_RUNS_PER_SECOND = 200;
 
   private final RunLog log;
@@ -38,7 +41,7 @@ final class InfrequentRuns {
   }
 
   void onStarted(StartedRun run) {
-    // A run by hand has no tick, so the period after the job's next tick decides.
+    // A run by hand has no tick, so use the period that follows the job's next tick.
     Optional<Instant> next = run.job.ticks.next().filter(time -> run.cause() == Cause.CALL);
     Instant tick = next.orElse(run.scheduledTime());
     if (run.job.periodAfter(tick).filter(period -> period.compareTo(MIN_PERIOD) < 0).isPresent()) {

@@ -7,11 +7,10 @@ package io.github.election4j.internal.schedule;
 import java.time.Instant;
 
 /**
- * Something that an operator must know about a job. The log gets the text, and the simulation's
- * checker reads the other components.
+ * An event of a job that is reported to the operator. {@link #text} is written to the log, and the simulation's checker reads the components.
  *
  * @param tick the tick that the event is about, or the first of several
- * @param detail follows the job's quoted name
+ * @param detail the part of the log message that follows the job's quoted name
  */
 public record JobEvent(Kind kind, String job, Instant tick, String detail) {
 
@@ -19,19 +18,22 @@ public record JobEvent(Kind kind, String job, Instant tick, String detail) {
   public enum Kind {
     /** A run of an earlier leader was interrupted, or has no recorded end. */
     UNFINISHED,
-    /** The ticks up to a doubt are skipped, because they may have started. */
+    /** Ticks are skipped, because the leader is in doubt whether they have already started. */
     SKIPPED_IN_DOUBT,
-    /** A tick from before a doubt runs, because of {@code atLeastOnceWithin}. */
+    /**
+     * A tick runs because of {@code atLeastOnceWithin}, although the leader is in doubt whether the
+     * tick has already started.
+     */
     RUN_IN_DOUBT,
     GIVEN_UP,
     WRONG_CLOCK,
     LEFT_TO_LEGACY_MEMBER,
-    /** A follower has a job that is overdue, because the leader lacks it. */
+    /** A follower's job is overdue, because the leader has not scheduled that job. */
     UNKNOWN_TO_LEADER,
     /** The leader's schedule differs from the recorded schedule, and makes a past tick due. */
     DUE_BY_OTHER_SCHEDULE,
     OTHER_SCHEDULE,
-    /** A tick has passed under a leader that lacks the job. */
+    /** A tick did not run, because the leader has not scheduled the job. */
     LAPSED,
     REPEATED,
     RUN_WITHOUT_RECORD,
@@ -41,12 +43,15 @@ public record JobEvent(Kind kind, String job, Instant tick, String detail) {
     STARTED,
     ENDED;
 
-    /** The warnings are declared first. */
+    /**
+     * Returns whether this kind is logged as a warning. All such kinds must be declared before
+     * {@link #OTHER_SCHEDULE}.
+     */
     public boolean isWarning() {
       return compareTo(OTHER_SCHEDULE) < 0;
     }
 
-    /** Whether a run has not finished, or may not have. */
+    /** Returns whether this kind reports a run that is unfinished, or that may be unfinished. */
     public boolean isUnfinished() {
       return this == UNFINISHED || this == SKIPPED_IN_DOUBT || this == RUN_IN_DOUBT;
     }

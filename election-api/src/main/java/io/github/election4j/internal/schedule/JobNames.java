@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** The names of the scheduled jobs of one election, and the checks of a new job. Thread-safe. */
+/** Holds the scheduled jobs of one election by name, and validates each new job. Thread-safe. */
 public final class JobNames {
 
   private static final int MAX_JOBS = 10_000;
@@ -37,7 +37,10 @@ public final class JobNames {
     this.maxRecordBytes = maxRecordBytes;
   }
 
-  /** Checks a new job, and reserves its name. Calls the function of its schedule. */
+  /**
+   * Validates a new job and reserves its name. This method calls the function of the job's
+   * schedule, which is application code.
+   */
   public JobState add(String name, Schedule schedule, Now added, Predicate<StartedRun> starter) {
     Instant now = added.wall();
     if (name.isBlank()
@@ -110,8 +113,10 @@ public final class JobNames {
   }
 
   /**
-   * Implements {@code Election.jobs}: the jobs of this member, and those of others on record. A job
-   * that the leader lacks keeps this member's next tick, and so becomes overdue.
+   * Implements {@code Election.jobs}. Returns the jobs that this member has scheduled, and the jobs
+   * of other members that have a record. If the leader has not scheduled one of this member's jobs,
+   * the result has the next tick that this member computes, so the job eventually appears as
+   * overdue.
    */
   public List<JobStatus> list(RecordStore store, Now now, boolean leaderKeepsRecords) {
     Map<String, JobStatus> jobs = new TreeMap<>();

@@ -12,12 +12,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
-/** One registration of a job in this process, and when the job is due. */
+/** The state of one registration of a job in this process, which determines when the job is due. */
 public final class JobState {
 
   static final long NEVER = Long.MAX_VALUE;
 
-  /** A run is stuck only if it takes so many times as long as any earlier run of its job. */
+  /**
+   * A run is stuck only if it has taken this many times as long as the job's longest earlier run.
+   */
   private static final int STUCK_FACTOR = 5;
 
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
@@ -28,21 +30,30 @@ public final class JobState {
   final String description;
   final Ticks ticks;
 
-  /** {@code atLeastOnceWithin} runs no tick from before this time. */
+  /** Ticks before this time are not run, even with {@code atLeastOnceWithin}. */
   final Instant earliestTick;
 
-  /** Returns false if the run cannot start. Otherwise {@link Timetable#onRunEnded} must follow. */
+  /**
+   * Starts a run, and returns false if the run cannot start. If the run starts, {@link
+   * Timetable#onRunEnded} must be called when it ends.
+   */
   final Predicate<StartedRun> starter;
 
-  /** Whether a tick waits for a call to end. Further calls are refused, or they would starve it. */
+  /**
+   * Whether a tick is waiting for a call of {@code runJobIfLeader} to end. Further calls are
+   * refused meanwhile, because they could starve the tick.
+   */
   volatile boolean isTickWaiting;
 
   private final long addedNanos;
 
-  /** For a fixed delay: when the latest run ended. Empty until a run of this leadership has. */
+  /**
+   * When the latest run ended, which is when a fixed delay begins. Empty until a run of this
+   * leadership has ended.
+   */
   private OptionalLong endedNanos = OptionalLong.empty();
 
-  /** How long the latest run in this process took that was not interrupted. */
+  /** The duration of the latest uninterrupted run in this process. */
   private Duration lastDuration = Duration.ZERO;
 
   private Duration longestDuration = Duration.ZERO;
@@ -96,7 +107,10 @@ public final class JobState {
     return one.compareTo(other) > 0 ? one : other;
   }
 
-  /** The fixed delay, or the time from a tick to the next tick. Empty after the last tick. */
+  /**
+   * Returns the fixed delay, or the time from {@code tick} to the next tick. Returns empty if there
+   * is no further tick.
+   */
   Optional<Duration> periodAfter(Instant tick) {
     try {
       return schedule
@@ -107,7 +121,10 @@ public final class JobState {
     }
   }
 
-  /** How long a run may take: its period, and far longer than the job's earlier runs. */
+  /**
+   * Returns the time after which a run is stuck: the job's period, or {@link #STUCK_FACTOR} times
+   * the duration of its longest earlier run, whichever is longer.
+   */
   long stuckAfterNanos(StartedRun run, Optional<JobRecord> record) {
     Duration earlier = longer(longestDuration, knownDuration(record).orElse(Duration.ZERO));
     return periodAfter(run.scheduledTime())
@@ -117,7 +134,10 @@ public final class JobState {
         .orElse(NEVER);
   }
 
-  /** Returns the delay after which the job is planned again. It doubles until a run has started. */
+  /**
+   * Records a failure of the schedule's function, and returns the delay after which the job is
+   * planned again. The delay doubles with each failure, and is reset when a run starts.
+   */
   Duration onScheduleFailed() {
     scheduleFailed = true;
     Duration delay = retryDelay;
@@ -129,21 +149,27 @@ public final class JobState {
     return scheduleFailed;
   }
 
-  /** Returns whether this plan ends a failure of the schedule. */
+  /** Records that the job was planned, and returns whether its schedule had failed before. */
   boolean onPlanned() {
     boolean recovered = scheduleFailed;
     scheduleFailed = false;
     return recovered;
   }
 
-  /** Empty until a run has succeeded, because a job that fails often does so early. */
+  /**
+   * Returns how long a run of this job is expected to take. The result is empty until a run has
+   * succeeded, because a failed run often ends early.
+   */
   Optional<Duration> knownDuration(Optional<JobRecord> record) {
     return record
         .flatMap(JobRecord::lastSuccessDuration)
         .map(success -> longer(success, lastDuration));
   }
 
-  /** Zero or less if the initial delay is over, and the fixed delay too. */
+  /**
+   * Returns the time until both the initial delay and the fixed delay have passed, or zero or less
+   * if they already have.
+   */
   long nanosUntilReady(Now now) {
     long untilNanos = schedule.initialDelay().toNanos() - (now.nanos() - addedNanos);
     if (hasTicks() || endedNanos.isEmpty()) {
@@ -153,7 +179,10 @@ public final class JobState {
     return Math.max(untilNanos, delayNanos - (now.nanos() - endedNanos.getAsLong()));
   }
 
-  /** The tick after {@code since} that this member would run, if no leader has planned one. */
+  /**
+   * Returns the first tick after {@code since} that this member would run as the leader. Returns
+   * empty if a leader has already planned the job's next tick.
+   */
   Optional<Instant> unplannedTick(Optional<JobRecord> record, Instant since) {
     try {
       return record.flatMap(JobRecord::nextTick).isPresent()

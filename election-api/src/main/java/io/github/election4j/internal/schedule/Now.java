@@ -8,15 +8,24 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
-/** One reading of the monotonic clock, which may overflow, and the wall clock, which may be set. */
+/**
+ * A simultaneous reading of both clocks. The monotonic clock may overflow, and the wall clock may
+ * be set forwards or backwards.
+ */
 public record Now(long nanos, Instant wall) {
 
-  /** Converts by the present offset between the clocks, even if the wall clock was set since. */
+  /**
+   * Converts a monotonic time to a wall-clock time. Uses the current offset between the clocks,
+   * even if the wall clock has been set since {@code atNanos}.
+   */
   Instant wallAt(long atNanos) {
     return wall.plusNanos(atNanos - nanos);
   }
 
-  /** Negative for a time in the past. Saturates instead of overflowing. */
+  /**
+   * Returns the nanoseconds until {@code time}, which are negative for a time in the past. The
+   * result saturates instead of overflowing.
+   */
   long nanosUntil(Instant time) {
     return TimeUnit.NANOSECONDS.convert(Duration.between(wall, time));
   }

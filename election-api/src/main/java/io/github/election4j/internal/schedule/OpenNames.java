@@ -11,13 +11,13 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Knows the run that is under way under each name, and so keeps a job from overlapping itself. A
- * run of a scheduled job <em>owns</em> the job's name, whereas calls with another name may share
- * that name. For any thread.
+ * Tracks which job names are in use, so that the runs of a job do not overlap. A run of a scheduled
+ * job <em>owns</em> the job's name exclusively. A name that belongs to no scheduled job can be
+ * shared by several calls. Thread-safe.
  *
- * <p>A run that has ended owns its name until the timetable has learned of the end. Only a call can
- * take the name earlier. So the timetable starts a run only after it has seen all earlier runs of
- * that job.
+ * <p>A run that has ended keeps its name until the timetable has processed the end of the run. Only
+ * a call can take the name earlier. So the timetable starts a run only after it has processed all
+ * earlier runs of that job.
  */
 public final class OpenNames {
 
@@ -53,12 +53,17 @@ public final class OpenNames {
             .equals(Use.by(run));
   }
 
-  /** Has no effect if a call has taken the name meanwhile. */
+  /**
+   * Releases the name that {@code run} owns. Has no effect if a call has taken the name meanwhile.
+   */
   void release(StartedRun run) {
     uses.remove(run.name(), Use.by(run));
   }
 
-  /** Fails while the run of a closed registration still has the name. */
+  /**
+   * Lets a call share a name that belongs to no scheduled job. Returns false if a job with that
+   * name was closed, and its run has not ended yet.
+   */
   public boolean tryShare(String name) {
     BinaryOperator<Use> join =
         (use, first) ->

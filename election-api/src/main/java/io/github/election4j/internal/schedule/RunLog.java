@@ -6,15 +6,18 @@ package io.github.election4j.internal.schedule;
 
 import java.time.Duration;
 
-/** Gets what an operator must know about a job. */
+/** Receives the events of jobs that must be reported to the operator. */
 public interface RunLog {
 
   void report(JobEvent event);
 
-  /** Called at most once for a run. */
+  /** Reports that a run is stuck. Called at most once for each run. */
   void onStuck(StartedRun run, Duration taken);
 
-  /** The function of the job's schedule has thrown, and is called again after the delay. */
+  /**
+   * Reports that the function of the job's schedule has thrown an exception. The function is called
+   * again after {@code delay}.
+   */
   void onScheduleFailed(String name, Throwable failure, Duration delay);
 
   void onScheduleRecovered(String name);

@@ -25,7 +25,10 @@ import java.util.function.Function;
 /** Writes the starts and ends of runs into the records, and reports the runs that never ended. */
 final class RunRecorder {
 
-  /** A tick whose record is written, and whose run waits for a majority to hold that record. */
+  /**
+   * A tick that has been written to the job's record. Its run starts only when a majority holds
+   * that record.
+   */
   record Claim(StartedRun run, Ticks.Due due, long position, JobRecord before) {}
 
   private final RecordStore store;
@@ -35,12 +38,18 @@ final class RunRecorder {
   /** Finds the job that this process has registered under a name. */
   private final Function<String, Optional<JobState>> jobs;
 
-  /** The writes for runs that have not waited for the read of {@link #deferredTerm}. */
+  /**
+   * The pending writes for runs that started in {@link #deferredTerm} before the leader had read
+   * the records.
+   */
   private final Map<String, List<Runnable>> deferred = new LinkedHashMap<>();
 
   private long deferredTerm;
 
-  /** The latest term of {@link #onRead}. An earlier write would hide an unfinished run. */
+  /**
+   * The term of the latest call of {@link #onRead}. A term's writes must wait for that call,
+   * because they could overwrite an unfinished run before it is reported.
+   */
   private long readTerm = -1;
 
   RunRecorder(
@@ -71,7 +80,8 @@ final class RunRecorder {
               .start()
               .filter(run -> run.term() == record.version().term() && run.term() < leader.term());
       if (unreported.isPresent() && !unreported.get().ended()) {
-        // The run in this process may be older than the recorded one, which has then crashed.
+        // The run in this process may be older than the recorded run. In that case the recorded run
+        // counts as crashed.
         boolean continuesHere =
             runningHere.apply(record.name()).filter(run -> isRunning(record, run)).isPresent();
         reportUnfinished(
@@ -120,12 +130,18 @@ final class RunRecorder {
     return new Claim(run, due, leader.write(claimed, true), before);
   }
 
-  /** The run has not started and never will, so the tick is left to the next leader. */
+  /**
+   * Retracts a claim whose run has not started and never will, so that the next leader can run the
+   * tick.
+   */
   void retract(Claim claim) {
     write(claim.before(), claim.run().term(), true);
   }
 
-  /** Takes the start of a run that has no tick. It does not wait for its record. */
+  /**
+   * Records the start of a run that has no tick. Such a run starts without waiting for its record
+   * to be replicated.
+   */
   void onStarted(JobState job, StartedRun run) {
     Optional<RecordLeader> leader = leaderOf(run.term());
     if (leader.isEmpty()) {
@@ -134,7 +150,8 @@ final class RunRecorder {
         deferredTerm = run.term();
       }
       List<Runnable> writes = deferred.computeIfAbsent(job.name, name -> new ArrayList<>());
-      // The start and the end of the previous run suffice, however long the read takes.
+      // Keep only the start and the end of the previous run, so that the list stays short however
+      // long the read takes.
       writes.subList(0, Math.max(0, writes.size() - 2)).clear();
       writes.add(() -> onStarted(job, run));
       return;
@@ -172,7 +189,10 @@ final class RunRecorder {
     }
   }
 
-  /** The leader has closed a job's registration, so a later registration is a new job. */
+  /**
+   * Records that the job's registration was closed on the leader. A later registration with the
+   * same name counts as a new job.
+   */
   void onRemoved(String name, long term) {
     leaderOf(term)
         .ifPresent(

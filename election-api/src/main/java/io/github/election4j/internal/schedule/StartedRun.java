@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** One run under a job's name in this process. Two runs are never equal. */
+/** One run of a scheduled job in this process. Instances are compared by identity. */
 public final class StartedRun {
 
   /** What has caused a run. */
@@ -36,14 +36,15 @@ public final class StartedRun {
   }
 
   /**
-   * The run starts only at {@code nanos}, after a wait for its record. The wall time stays, because
-   * it identifies the run in that record.
+   * Moves the monotonic start time to {@code nanos}, because the run has waited for its record to
+   * be replicated. The wall-clock start time is unchanged, because it identifies the run in that
+   * record.
    */
   void delayUntil(long nanos) {
     started = new Now(nanos, started.wall());
   }
 
-  /** Takes the stack of the run's thread. For any thread. */
+  /** Sets the supplier of the stack trace of the run's thread. May be called from any thread. */
   public void attach(Supplier<List<StackTraceElement>> ofThread) {
     stack = ofThread;
   }
@@ -52,7 +53,10 @@ public final class StartedRun {
     return stack.get();
   }
 
-  /** Must follow once the report of the end is queued for the timetable. For any thread. */
+  /**
+   * Marks this run as ended. Must be called after the end of the run has been queued for the
+   * timetable. May be called from any thread.
+   */
   public void markEnded() {
     ended = true;
   }
@@ -70,7 +74,10 @@ public final class StartedRun {
     return job.schedule.repeatWindow().isPresent();
   }
 
-  /** A sentence, without its full stop, that says what follows if this run does not finish. */
+  /**
+   * Returns a sentence for the log, without a full stop, that describes whether this run is
+   * repeated if it does not finish.
+   */
   public String describeRepetition() {
     if (cause == Cause.DELAY) {
       return TickPlanner.NEXT_RUN_FOLLOWS;

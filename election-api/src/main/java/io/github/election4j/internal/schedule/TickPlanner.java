@@ -18,15 +18,18 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Decides from a job's record at which tick a leader continues, and records that plan (design,
- * section 10 rules 5 and 6).
+ * Uses a job's record to decide which tick the leader runs next, and writes that plan to the record
+ * (design, section 10 rules 5 and 6).
  */
 final class TickPlanner {
   static final String NEXT_RUN_FOLLOWS = "The job runs again when a leadership begins";
   static final String NOT_REPEATED =
       "The run is not repeated; to have such runs repeated, give the job atLeastOnceWithin";
 
-  /** The job may be what kills its process, so it must not take down leader after leader. */
+  /**
+   * The number of crashes after which a tick is no longer repeated. The job itself may be the
+   * cause, and would otherwise crash one leader after another.
+   */
   private static final int MAX_CRASHES = 3;
 
   private final RecordStore store;
@@ -39,7 +42,10 @@ final class TickPlanner {
     this.log = log;
   }
 
-  /** {@code mayRepeat} is false while a run of the job continues here, because it may yet end. */
+  /**
+   * Plans the job's next tick. {@code mayRepeat} is false while a run of the job is under way in
+   * this process, because that run may still finish.
+   */
   void plan(JobState job, boolean mayRepeat, Now now) {
     Optional<JobRecord> known = store.find(job.name);
     Instant covered = coveredByRecord(job, known, now);
@@ -50,7 +56,7 @@ final class TickPlanner {
         known.orElse(JobRecord.of(job.name, job.description, covered, Optional.empty()));
     Instant until = doubtedUntil(now);
     Optional<Instant> doubted = job.schedule.next(covered).filter(tick -> !tick.isAfter(until));
-    // A job that was registered after the doubt, and has no record, is simply new.
+    // A job that has no record and was registered after the period in doubt is treated as new.
     if (doubted.isPresent() && (known.isPresent() || !job.added(now).isAfter(until))) {
       warnOfDoubt(job.name, job.schedule.repeatWindow().isPresent(), doubted.get(), until);
       record = record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty());
@@ -86,7 +92,11 @@ final class TickPlanner {
             .formatted(mayRepeat ? "may repeat a tick" : "skips its ticks", first, until));
   }
 
-  /** Ignores a doubt from a clock that was far ahead, which would skip ticks at each failover. */
+  /**
+   * Returns the time up to which it is in doubt whether ticks have started. A time far in the
+   * future is ignored, because it comes from a wrong clock and would cause ticks to be skipped at
+   * each failover.
+   */
   private Instant doubtedUntil(Now now) {
     return store
         .find(JobRecord.DOUBT)
@@ -122,8 +132,9 @@ final class TickPlanner {
   }
 
   /**
-   * The next tick of a job has come, and this leader lacks the job. Without a next tick the job
-   * counts as new, so the tick can run only on a member that had the job at that time.
+   * Removes the next tick from the record of a job that is due, but that this leader has not
+   * scheduled. The job then counts as new, so the tick can later run only on a member that had
+   * already scheduled the job when the tick was due.
    */
   void lapse(JobRecord record, Instant tick, Now now) {
     Instant until = doubtedUntil(now);
@@ -146,8 +157,9 @@ final class TickPlanner {
   }
 
   /**
-   * Whether no leader may run this tick, because of a doubt. Such a tick must lapse at once,
-   * because a leader of preview 7 does not know the record of the doubt.
+   * Returns whether all leaders must skip this tick, because it is in doubt whether the tick has
+   * started. Such a tick must be passed to {@link #lapse} at once, because a leader that runs
+   * preview 7 ignores the {@link JobRecord#DOUBT} record.
    */
   boolean isSkipped(JobRecord record, Instant tick, Now now) {
     return !tick.isAfter(doubtedUntil(now)) && !record.mayRepeat();
@@ -155,7 +167,7 @@ final class TickPlanner {
 
   private Instant coveredByRecord(JobState job, Optional<JobRecord> known, Now now) {
     if (known.isEmpty()) {
-      // The job is new, or all members have forgotten it.
+      // The job is new, or all members have lost its record.
       return unlessRepeatable(job, job.added(now), now);
     }
     Plan plan = known.get().plan();
@@ -177,13 +189,21 @@ final class TickPlanner {
     return hasSameSchedule(job, plan) ? plan.covered() : later(plan.covered(), deployed);
   }
 
-  /** A clock that was a year ahead must not stop the job for a year. Skipping one tick is fine. */
+  /**
+   * Returns whether {@code covered} is so far in the future that it must come from a wrong clock. A
+   * clock that was a year ahead must not stop the job for a year, but skipping one tick is
+   * acceptable.
+   */
   private static boolean isFromWrongClock(JobState job, Instant covered, Now now) {
     return covered.isAfter(now.wall().plus(Ticks.MAX_SLEW))
         && job.schedule.next(now.wall()).filter(covered::isAfter).isPresent();
   }
 
-  /** Limits a time up to which ticks are only assumed to be done, for {@code atLeastOnceWithin}. */
+  /**
+   * Returns the time up to which ticks count as done, if they are only assumed to be done up to
+   * {@code assumed}. The result is normally {@code assumed}. With {@code atLeastOnceWithin}, the
+   * result is no later than the start of the repeat window, so that a tick in that window can run.
+   */
   private static Instant unlessRepeatable(JobState job, Instant assumed, Now now) {
     return job.schedule
         .repeatWindow()
@@ -193,8 +213,9 @@ final class TickPlanner {
   }
 
   /**
-   * Returns the plan, without its open tick if that is given up. {@code isUnchanged} says whether
-   * the job still has the schedule of its record.
+   * Repeats the plan's open tick if {@code atLeastOnceWithin} requires that. Returns the plan, from
+   * which the open tick is removed if the tick is given up. {@code isUnchanged} is true if the
+   * job's schedule is the same as in its record.
    */
   private Plan repeatIfDue(JobState job, Plan plan, boolean isUnchanged, Now now) {
     if (plan.open().isEmpty()
@@ -204,7 +225,8 @@ final class TickPlanner {
     }
     Instant tick = plan.open().get();
     Optional<String> refusal = whyNotRepeated(plan, job.schedule.repeatWindow().get(), now);
-    // Only for a changed schedule, because a function that adds to its argument fails this test.
+    // Check that the tick still exists only if the schedule has changed, because the check always
+    // fails for a function that adds a duration to its argument.
     if (refusal.isEmpty()
         && !isUnchanged
         && !job.schedule.next(tick.minusNanos(1)).equals(Optional.of(tick))) {
@@ -239,8 +261,8 @@ final class TickPlanner {
   }
 
   /**
-   * A sentence, without its full stop, that says whether the unfinished run of a record will be
-   * repeated. {@code job} is empty if this leader has not registered the job.
+   * Returns a sentence for the log, without a full stop, that describes whether the unfinished run
+   * of a record will be repeated. {@code job} is empty if this leader has not registered the job.
    */
   static String describeRepetition(JobRecord record, Optional<JobState> job, Now now) {
     Optional<Duration> window = job.flatMap(own -> own.schedule.repeatWindow());

@@ -12,14 +12,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The ticks of one job in one process: which tick comes next, and which ticks must not run again.
+ * Tracks the ticks of one job in one process: which tick comes next, and which ticks must not run
+ * again.
  *
- * <p>Remembering only the latest tick would be simpler. But a job would then stop for a year after
- * its clock had once been a year ahead. So each setting of the clock begins a new {@link Span}.
+ * <p>Storing only the latest tick would be simpler, but a job would then stop for a year if the
+ * wall clock had once been a year ahead. So the completed ticks are stored as ranges, and a new
+ * {@link Span} begins whenever the wall clock is set.
  */
 final class Ticks {
 
-  /** A greater change of the offset between the two clocks counts as a setting of the clock. */
+  /**
+   * If the offset between the wall clock and the monotonic clock changes by more than this amount,
+   * the wall clock is assumed to have been set.
+   */
   static final Duration MAX_SLEW = Duration.ofMinutes(1);
 
   private static final int MAX_SPANS = 64;
@@ -42,7 +47,7 @@ final class Ticks {
 
   private final Schedule schedule;
 
-  /** In the order in which they ran. */
+  /** The ranges of completed ticks, in the order in which they ran. */
   private final List<Span> done = new ArrayList<>();
 
   private Optional<Instant> next = Optional.empty();
@@ -76,12 +81,15 @@ final class Ticks {
     next = firstAfter(own.isAfter(covered) ? own : covered);
   }
 
-  /** Makes a tick the next one, even if it has run in this process. */
+  /** Makes {@code tick} the next tick, even if it has already run in this process. */
   void repeat(Instant tick) {
     next = Optional.of(tick);
   }
 
-  /** Lets the latest of the ticks up to {@code wall} run, if any, before any later tick does. */
+  /**
+   * If any ticks are due at {@code wall}, makes the latest of them the next tick, and keeps a later
+   * tick from replacing it.
+   */
   void pinLatest(Instant wall) {
     if (next.filter(tick -> !tick.isAfter(wall)).isPresent()) {
       next = Optional.of(latestDue(wall).tick());
@@ -89,7 +97,10 @@ final class Ticks {
     }
   }
 
-  /** Returns the latest tick that is due, which stands for the earlier ones. One must be due. */
+  /**
+   * Returns the latest tick that is due, whose run replaces the runs of all earlier missed ticks.
+   * At least one tick must be due.
+   */
   Due latestDue(Instant wall) {
     Instant tick = next.orElseThrow();
     Optional<Instant> following = firstAfter(tick);
@@ -113,8 +124,8 @@ final class Ticks {
   }
 
   /**
-   * Searches backwards from {@code wall} in doubling steps. Going forwards from {@code first} would
-   * take millions of calls after the clock was set ahead by a year.
+   * Finds a tick shortly before {@code wall}, by searching backwards in doubling steps. A forward
+   * search from {@code first} would take millions of calls after the clock was set ahead by a year.
    */
   private Instant recentTick(Instant first, Instant wall) {
     for (long millis = 1; wall.minusMillis(millis).isAfter(first); millis *= 2) {

@@ -26,13 +26,11 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * Decides which scheduled jobs of one member start, and when (design, section 10). The caller
- * reports what happens, and then calls {@link #poll}. It reads no clock and starts no thread. Not
+ * Decides which scheduled jobs of one member start, and when (design, section 10). The caller reports each event, and then calls {@link #poll}. This class reads no clock and starts no thread. Not
  * thread-safe.
  *
- * <p>A job with ticks passes through these states. {@link TickPlanner} finds its next tick. The job
- * then waits in the {@link DueQueue}. When the tick is due, {@link RunRecorder} <em>claims</em> it,
- * and the run starts once a majority holds that record. A job with a fixed delay needs neither a
+ * <p>For a job with ticks, {@link TickPlanner} first finds the next tick. The job
+ * then waits in the {@link DueQueue}. When the tick is due, {@link RunRecorder} <em>claims</em> the tick in the job's record, and the run starts once a majority holds that record. A job with a fixed delay needs neither a
  * plan nor a claim.
  *
  * <p>The methods call the functions of the application's schedules, so they must not run on a
@@ -44,8 +42,8 @@ public final class Timetable {
   private static final long MAX_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * A read or a write that makes no progress for this long has no cause that a timeout or a lost
-   * lease would end.
+   * A read or a write of the records counts as stalled after this time without progress. A
+   * temporary problem would have ended by then, through a timeout or the loss of the lease.
    */
   private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -55,13 +53,16 @@ public final class Timetable {
   /** How long a new leader waits for its application to register a job that is due. */
   private static final long REGISTRATION_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /** No run counts as stuck before it has taken this time. */
+  /** The minimum time that a run must have taken to count as stuck. */
   public static final long MIN_STUCK_NANOS = Duration.ofSeconds(20).toNanos();
 
-  /** Carries out the decisions. No method may call the timetable. */
+  /** Carries out the timetable's decisions. Its methods must not call back into the timetable. */
   public interface Runner extends RunLog {
 
-    /** Whether no tick can start, because too few voters answer. Called when that changes. */
+    /**
+     * Reports whether ticks cannot start because too few voters reply. Called whenever that state
+     * changes.
+     */
     void setStalled(boolean stalled);
 
     /** Lets the hand-over complete. No run is under way, and none starts in this leadership. */
@@ -90,9 +91,10 @@ public final class Timetable {
   }
 
   /**
-   * The minimum time between two batches of ticks, which is 1 ms for each 500 jobs. If the ticks of
-   * 10,000 jobs are spread evenly, a message and a wake-up for each would double the leader's CPU
-   * time. Fewer than 500 jobs have no pause, so they also run on a test's clock that stands still.
+   * Returns the minimum time between two batches of ticks, which is 1 ms for every 500 jobs. If the
+   * ticks of 10,000 jobs are spread evenly, a message and a wake-up for each tick would double the
+   * leader's CPU time. With fewer than 500 jobs the result is 0, so the jobs also run in a test
+   * whose clock does not advance.
    */
   public static long batchNanos(int jobs) {
     return Duration.ofMillis(jobs / 500).toNanos();
@@ -108,7 +110,7 @@ public final class Timetable {
     return Optional.ofNullable(jobs.get(name));
   }
 
-  /** Removes a job. If it has a run, {@link #onRunEnded} must still follow. */
+  /** Removes a job. If a run of the job is under way, {@link #onRunEnded} must still be called. */
   public void remove(String name) {
     JobState job = requireNonNull(jobs.remove(name));
     tenure.ifPresent(
@@ -141,7 +143,7 @@ public final class Timetable {
         });
   }
 
-  /** The hand-over now waits for nothing but the scheduled runs of this leadership. */
+  /** Reports that the hand-over is now waiting only for the scheduled runs of this leadership. */
   public void onOtherWorkEnded() {
     tenure.flatMap(own -> own.handOver).ifPresent(HandOverStarts::onOtherWorkEnded);
   }
@@ -152,7 +154,10 @@ public final class Timetable {
     tenure = Optional.empty();
   }
 
-  /** The application has started a run itself. {@link #onRunEnded} must follow. */
+  /**
+   * Reports that the application has started a run by hand. {@link #onRunEnded} must be called when
+   * the run ends.
+   */
   public void onCallStarted(StartedRun run) {
     infrequent.onStarted(run);
 
@@ -172,19 +177,24 @@ public final class Timetable {
     tenure.ifPresent(own -> own.onRunEnded(run, job, outcome, now));
   }
 
-  /** A call that has acquired its name was refused. */
+  /** Reports that a call was refused after it had acquired the job's name. */
   public void onCallRefused(StartedRun run, Now now) {
     openNames.release(run);
     tenure.ifPresent(own -> own.untrack(run));
     onNameFreed(run.name(), now);
   }
 
-  /** A call that was no run of a job has given up its name, for which a tick may have waited. */
+  /**
+   * Reports that a call which did not count as a run of a scheduled job has released its name. A
+   * tick may have been waiting for that name.
+   */
   public void onNameFreed(String name, Now now) {
     find(name).ifPresent(job -> tenure.ifPresent(own -> own.plan(job, now)));
   }
 
-  /** Starts what is due, and returns the time after which to poll again at the latest. */
+  /**
+   * Starts the runs that are due, and returns the maximum time until the next call, in nanoseconds.
+   */
   public long poll(Now now) {
     if (tenure.isPresent()) {
       return tenure.get().poll(now);
@@ -199,16 +209,19 @@ public final class Timetable {
     private final long gainedNanos;
     private final DueQueue<JobState> queue = new DueQueue<>();
 
-    /** In the order of their positions. */
+    /** The claims that are waiting for a majority, in the order in which they were written. */
     private final SequencedMap<JobState, Claim> claims = new LinkedHashMap<>();
 
-    /** The runs under way that have started in this leadership, from the oldest. */
+    /** The runs that have started in this leadership and have not ended, oldest first. */
     private final Set<StartedRun> runs = new LinkedHashSet<>();
 
-    /** Those of {@link #runs} that are not stuck, by the time at which they may be. */
+    /** The {@link #runs} that are not stuck, ordered by the time at which each is checked next. */
     private final DueQueue<StartedRun> watched = new DueQueue<>();
 
-    /** The names of the jobs on record that this leader lacked, by their next ticks. */
+    /**
+     * The names of the jobs that have a record but were not scheduled on this leader when it read
+     * the records, ordered by their next ticks.
+     */
     private final DueQueue<String> lacking = new DueQueue<>();
 
     /** Empty until the records are read. */
@@ -216,7 +229,10 @@ public final class Timetable {
 
     private Optional<HandOverStarts> handOver = Optional.empty();
 
-    /** The latest {@link Replication#progress}, and since when it has not changed. */
+    /**
+     * The latest value of {@link Replication#progress}, which last changed at {@link
+     * #progressNanos}.
+     */
     private OptionalLong progress = OptionalLong.empty();
 
     private long progressNanos;
@@ -304,7 +320,8 @@ public final class Timetable {
       for (JobState job : jobs.values()) {
         plan(job, now);
         if (job.nanosUntilReady(now) <= 0 && openNames.ownerOf(job.name).isEmpty()) {
-          // A tick that has come during the read is this leader's own, and replaces no missed one.
+          // A tick that became due during the read belongs to this leadership, so it must not
+          // replace a tick that was missed earlier.
           callSchedule(
               job,
               now,
@@ -344,7 +361,10 @@ public final class Timetable {
       }
     }
 
-    /** Files a job under the time at which it is due. A tick can come during a call. */
+    /**
+     * Queues a job for the time at which it is due. A job is queued even during a run by hand,
+     * because a tick can become due meanwhile.
+     */
     private void enqueue(JobState job, Now now) {
       if (openNames.ownerOf(job.name).filter(run -> run.cause() != Cause.CALL).isPresent()) {
         return;
@@ -370,15 +390,16 @@ public final class Timetable {
     }
 
     /**
-     * Claims the tick of a job that is due, starts its run, or queues the job again. Returns false
-     * if a call has the job's name. The end of that call then queues the job.
+     * Handles a job that is due: claims its tick, starts its run, or queues the job again. Returns
+     * false if a call is using the job's name. In that case, the job is queued again when the call
+     * ends.
      */
     private boolean tryBegin(JobState job, Optional<RecordLeader> leader, Now now) {
       long untilNanos = nanosUntilAllowed(job, now);
       if (job.needsPlan()) {
         plan(job, now);
       } else if (job.hasTicks() && (leader.isEmpty() || job.overdueTick(now).isEmpty())) {
-        // Only the initial delay has ended.
+        // The job's initial delay has ended, but no tick can be claimed yet.
         leader.ifPresent(own -> enqueue(job, now));
       } else if (untilNanos > 0) {
         retryAfter(job, untilNanos, now);
@@ -404,9 +425,8 @@ public final class Timetable {
         return 0;
       }
       Optional<JobRecord> record = store.find(job.name);
-      // After a run that has stopped for the hand-over, a further run would stop too, and would
-      // hide
-      // the first run from the successor.
+      // If a run has stopped for the hand-over, a further run would stop too, and would overwrite
+      // the record that the successor needs to repeat the first run.
       return record.filter(JobRecord::isLeftOpen).isPresent()
           ? JobState.NEVER
           : handOver.get().nanosUntilAllowed(job, job.knownDuration(record), now);
@@ -419,7 +439,8 @@ public final class Timetable {
     }
 
     private void startClaimed(JobState job, Claim claim, Now now) {
-      // A hand-over may have begun since the claim. A legacy successor would not run the tick.
+      // A hand-over may have begun since the claim. With a legacy voter, start the run anyway,
+      // because a legacy successor would not run the tick.
       long untilNanos = hasLegacyVoter ? 0 : nanosUntilAllowed(job, now);
       claim.run().delayUntil(now.nanos());
       if (untilNanos <= 0 && tryStart(claim.run(), now)) {
@@ -483,15 +504,18 @@ public final class Timetable {
         enqueue(job, now);
       }
       if (interrupted && run.mayRepeat() && run.term() == term && job.equals(run.job)) {
-        // A run that gets no thread ends at once, so its repetitions would form a busy loop.
+        // Delay the repetition. A run whose thread cannot be started ends at once, so repeating it
+        // immediately would cause a busy loop.
         retryAfter(job, REPEAT_RETRY_NANOS, now);
       }
     }
 
     /**
-     * No run starts after the interrupts, so the records can be flushed then. If a run outlasts the
-     * grace period, this leader never releases, and its successor would otherwise be in doubt when
-     * this member has left a small cluster. Returns the time after which to ask again.
+     * Flushes the records once the hand-over has interrupted the remaining runs, because no run
+     * starts after that time. Returns the time after which to call this method again.
+     *
+     * <p>If a run outlasts the grace period, this leader never releases its lease. Without this
+     * flush, the successor in a small cluster would then be in doubt after this member has left.
      */
     private long flushIfPastInterrupts(HandOverStarts ending, RecordLeader leader, Now now) {
       long untilNanos = ending.interruptNanos - now.nanos();
@@ -502,13 +526,18 @@ public final class Timetable {
       return MAX_WAIT_NANOS;
     }
 
-    /** Safety: the flush promises that no further tick is claimed in this term. */
+    /**
+     * Safety: the flush marks the records as final, so no further tick may be claimed in this term.
+     */
     private boolean flush(RecordLeader leader) {
       List.copyOf(claims.keySet()).forEach(this::withdraw);
       return leader.flush();
     }
 
-    /** Returns the time after which to ask again. */
+    /**
+     * Lets the hand-over complete once the records are flushed. Returns the time after which to
+     * call this method again.
+     */
     private long releaseIfComplete(HandOverStarts ending, RecordLeader leader, Now now) {
       if (hasLegacyVoter) {
         if (ending.tryBeginPause(now)) {
@@ -525,7 +554,7 @@ public final class Timetable {
           return pauseNanos > 0 ? pauseNanos : MAX_WAIT_NANOS;
         }
       }
-      // Without the flush, the successor would take the last runs for unfinished.
+      // Without the flush, the successor would treat the last runs as unfinished.
       if (flush(leader)) {
         release(now);
       }
@@ -559,7 +588,10 @@ public final class Timetable {
       }
     }
 
-    /** A function that throws must stop neither the other jobs nor, for long, its own. */
+    /**
+     * Runs code that calls the function of the job's schedule. If the function throws, the other
+     * jobs continue, and this job is tried again after a delay.
+     */
     private void callSchedule(JobState job, Now now, Runnable call) {
       try {
         call.run();

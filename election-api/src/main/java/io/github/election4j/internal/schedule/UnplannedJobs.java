@@ -11,16 +11,22 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** Warns once, on a follower, of each job that is overdue because the leader lacks that job. */
+/**
+ * Logs a warning on a follower, once for each job that is overdue because the leader has not
+ * scheduled it.
+ */
 final class UnplannedJobs {
 
-  /** A job must be overdue in two scans, so that a new leader has this time to plan it. */
+  /**
+   * The time between two scans. A job is reported only if it is overdue in two consecutive scans,
+   * which gives a new leader this much time to plan the job.
+   */
   private static final long SCAN_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final RecordStore store;
   private final RunLog log;
 
-  /** The jobs without a plan, and in how many scans in a row each has been overdue. */
+  /** Maps each job without a plan to the number of consecutive scans in which it was overdue. */
   private Map<JobState, Integer> overdue = Map.of();
 
   private OptionalLong scannedNanos = OptionalLong.empty();
@@ -30,7 +36,10 @@ final class UnplannedJobs {
     this.log = log;
   }
 
-  /** Returns the time until the next scan. If the leader has all jobs, no scan is needed. */
+  /**
+   * Scans the jobs if a scan is due, and returns the time until the next scan. Returns {@link
+   * JobState#NEVER} if the leader has planned all jobs.
+   */
   long poll(Collection<JobState> jobs, Now now) {
     if (scannedNanos.isPresent() && now.nanos() - scannedNanos.getAsLong() < SCAN_NANOS) {
       return SCAN_NANOS - (now.nanos() - scannedNanos.getAsLong());
