@@ -21,7 +21,7 @@ public final class Backoff {
     return policy;
   }
 
-  /** A run that has lasted for the longest delay resets the delay. */
+  /** Resets the delay if the run has lasted at least as long as the policy's maximum delay. */
   void onRunEnded(long ranNanos) {
     if (ranNanos >= policy.max().toNanos()) {
       reset();

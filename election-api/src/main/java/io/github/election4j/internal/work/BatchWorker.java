@@ -16,18 +16,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs tasks that may block in their order, and {@code afterBatch} after each batch of them. It
- * borrows a thread of the host while it has work, and holds no thread otherwise.
+ * Runs tasks in the order of their submission, and runs {@code afterBatch} after each batch of
+ * tasks. The tasks may block. The worker borrows a thread from the host while it has work, and
+ * holds no thread otherwise.
  *
- * <p>If more work is about to come, the thread waits for it. That saves the wake-ups of the timer
- * and of the pool, which are half of the CPU time of a short run.
+ * <p>If more work is expected soon, the thread waits for that work. This avoids waking the timer
+ * and the pool, which accounts for half of the CPU time of a short run.
  */
 final class BatchWorker {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long MAX_PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** Tasks that come without a pause must not keep {@code afterBatch} from running. */
+  /** Limits a batch, so that a continuous stream of tasks cannot starve {@code afterBatch}. */
   private static final int MAX_BATCH_TASKS = 4_096;
 
   private final WorkHost host;
@@ -37,15 +38,15 @@ final class BatchWorker {
   private final AtomicBoolean busy = new AtomicBoolean();
   private volatile Optional<Thread> parked = Optional.empty();
 
-  /** When the next batch begins at the latest; empty during a batch. */
+  /** The latest time at which the next batch will begin; empty during a batch. */
   private volatile OptionalLong nextBatchNanos = OptionalLong.empty();
 
-  /** When the present batch began; empty between batches. */
+  /** When the current batch began; empty between batches. */
   private volatile OptionalLong batchNanos = OptionalLong.empty();
 
-  // Confined to the tasks.
+  // The following fields are confined to the thread that runs the batches.
 
-  /** The wake-ups that the host has scheduled, from the earliest. */
+  /** The times of the wake-ups that the host has scheduled, earliest first. */
   private final Deque<Long> wakeUps = new ArrayDeque<>();
 
   private OptionalLong wantedNanos = OptionalLong.empty();
@@ -57,23 +58,29 @@ final class BatchWorker {
     this.afterBatch = afterBatch;
   }
 
-  /** Never blocks. For any thread. */
+  /** Queues a task without blocking. May be called from any thread. */
   void submit(Runnable task) {
     tasks.add(task);
     wake();
   }
 
-  /** Like {@link #submit}, but wakes no thread if a batch begins within this time anyway. */
+  /**
+   * Like {@link #submit}, but wakes no thread if a batch will begin within {@code nanos} anyway.
+   */
   void submitWithin(long nanos, Runnable task) {
     tasks.add(task);
-    // Read after the task is added. The worker clears it, and then takes the tasks.
+    // Read nextBatchNanos after adding the task. The worker clears that field before it takes the
+    // tasks, so the task cannot be missed.
     OptionalLong next = nextBatchNanos;
     if (next.isEmpty() || next.getAsLong() - host.nanoTime() > nanos) {
       wake();
     }
   }
 
-  /** For any thread. */
+  /**
+   * Returns whether the current batch has lasted at least {@code nanos}. May be called from any
+   * thread.
+   */
   boolean isInBatchFor(long nanos) {
     OptionalLong began = batchNanos;
     return began.isPresent() && host.nanoTime() - began.getAsLong() >= nanos;
@@ -84,14 +91,20 @@ final class BatchWorker {
     borrowIfIdle();
   }
 
-  /** Runs {@code afterBatch} again by this time. Each run of {@code afterBatch} must ask anew. */
+  /**
+   * Requests another run of {@code afterBatch} no later than {@code atNanos}. Each batch discards
+   * the earlier requests, so each run of {@code afterBatch} must call this method again.
+   */
   void wakeAt(long atNanos) {
     if (wantedNanos.isEmpty() || atNanos - wantedNanos.getAsLong() < 0) {
       wantedNanos = OptionalLong.of(atNanos);
     }
   }
 
-  /** Says that another thread may submit a task soon. Only for {@code afterBatch}. */
+  /**
+   * Indicates that another thread may submit a task soon, so that the worker keeps its thread for a
+   * short time. Only {@code afterBatch} may call this method.
+   */
   void expectTask() {
     expectsTask = true;
   }
@@ -135,7 +148,7 @@ final class BatchWorker {
       return false;
     }
     parked = Optional.of(Thread.currentThread());
-    // The queue is read after that write, so a task that is added later unparks this thread.
+    // The queue is read after parked is written, so a task that is added later unparks this thread.
     boolean waited = !tasks.isEmpty() || host.tryPark(Math.min(nanos, MAX_PARK_NANOS));
     parked = Optional.empty();
     return waited;

@@ -18,7 +18,7 @@ import java.util.function.Function;
 
 /**
  * Runs tasks and jobs on the threads of their callers. A call does not involve the executor, so it
- * costs little and waits for nothing. For any thread.
+ * has little overhead and does not wait before it starts. Thread-safe.
  */
 public final class CallTrigger {
 
@@ -67,7 +67,8 @@ public final class CallTrigger {
         throw thrown;
       }
       if (interrupt && !call.clearedInterrupt) {
-        // The interrupt is meant for the caller too, who gets another exception.
+        // Restore the interrupt flag. The interrupt is also meant for the caller, which receives a
+        // JobCutShortException instead of the InterruptedException.
         Thread.currentThread().interrupt();
       }
     } finally {
@@ -81,8 +82,9 @@ public final class CallTrigger {
   }
 
   /**
-   * Begins a call on the current thread, which must then {@linkplain Call#end end} it. Empty if the
-   * task or job may not start. {@code job} is empty for a task.
+   * Begins a call on the current thread, which must later {@linkplain Call#end end} the call.
+   * Returns empty if the task or job may not start. {@code job} is the job's name, or empty for a
+   * task.
    */
   public Optional<Call> begin(Optional<String> job, Function<Leadership, Borrowed> caller) {
     Leadership current = host.leadership();
@@ -94,7 +96,7 @@ public final class CallTrigger {
     if (job.isPresent() && refusesJob(current, enclosing)) {
       return Optional.empty();
     }
-    // A job may guard itself with its own name, and is then the same run.
+    // A job may call runJobIfLeader with its own name. That call is part of the same run.
     Optional<String> newName =
         job.filter(name -> registry.currentRuns().noneMatch(run -> run.isInJob(name)));
     Optional<NameUse> use =
@@ -108,8 +110,8 @@ public final class CallTrigger {
     boolean starts = false;
     try {
       Group group = registry.groupOf(current, use.get().isScheduled());
-      // A call within a run that will be interrupted gets no run of its own, whose second interrupt
-      // would disturb the cleanup after the first.
+      // A call within a run that has not been interrupted yet joins that run. With a separate run,
+      // the thread would get a second interrupt, which would disturb the cleanup after the first.
       call =
           Optional.of(
               enclosing.stream()
@@ -130,16 +132,19 @@ public final class CallTrigger {
     return starts ? call : Optional.empty();
   }
 
-  /** Refuses early, because a call that has taken a name makes work for the timetable. */
+  /**
+   * Returns whether a job must be refused. This is checked before the call acquires the job's name,
+   * because releasing the name creates work for the timetable.
+   */
   private boolean refusesJob(Leadership current, List<Run> enclosing) {
     return enclosing.stream().anyMatch(Run::isInterrupted)
         || ((closing || !current.isValid()) && enclosing.stream().noneMatch(Run::isInJob));
   }
 
   /**
-   * Starts no further job. The hand-over may begin some time after {@code Election.close} was
-   * called, and the timeout of that close would shorten the grace of a job that has started
-   * meanwhile.
+   * Refuses new jobs from now on. The hand-over may begin some time after {@code Election.close}
+   * was called. If a job started in between, the timeout of {@code close} would shorten the job's
+   * grace period.
    */
   public void onCloseBegun() {
     closing = true;
@@ -151,7 +156,7 @@ public final class CallTrigger {
     return new Call(job, run, group, Optional.of(run.attach(caller.apply(run))), use);
   }
 
-  /** One call. Confined to the caller's thread. */
+  /** One call of {@code runIfLeader} or {@code runJobIfLeader}. Confined to the caller's thread. */
   public final class Call {
     private final Optional<String> job;
     private final Run run;
@@ -162,7 +167,7 @@ public final class CallTrigger {
     /** The group of an enclosing run, to which that run returns after this call. */
     private final Group groupBefore;
 
-    /** Empty if the call is a part of an enclosing run. */
+    /** The caller's thread, or empty if this call is part of an enclosing run. */
     private final Optional<Borrowed> borrowed;
 
     private final NameUse use;
@@ -183,7 +188,8 @@ public final class CallTrigger {
 
     private boolean open() {
       run.forgetReported();
-      // With isValid, a job around a task that is skipped does not count as finished.
+      // If the task is skipped, isValid marks the run as cut short, so that an enclosing job does
+      // not count as finished.
       boolean starts = job.isPresent() ? run.enterJob(job.get()) : run.isValid();
       if (starts && borrowed.isEmpty() && use.isScheduled()) {
         run.moveTo(group);
@@ -205,24 +211,28 @@ public final class CallTrigger {
         outcome = result.outcome();
         cutShort = result.cutShort();
       } finally {
-        // First, so that the timetable has learned of the end when a hand-over completes.
+        // Report the end before close(), so that the timetable receives it before a hand-over
+        // completes.
         use.onEnded(outcome, run.hasStoppedForHandOver(thrown.isPresent()));
         close();
       }
     }
 
-    /** After {@link #end}: whether the caller is told that the work may be incomplete. */
+    /**
+     * Returns whether the work was cut short and may be incomplete. Valid only after {@link #end}.
+     */
     public boolean wasCutShort() {
       return cutShort.isPresent();
     }
 
     /**
-     * Interrupts the task around this job again. A {@link Run} is interrupted only once, so a task
-     * whose job has consumed that interrupt would otherwise wait for ever.
+     * Interrupts the task that encloses this job again. A {@link Run} is interrupted only once, so
+     * if the job has consumed that interrupt, the task could otherwise block forever.
      */
     private void passOnInterrupt() {
       if (borrowed.isEmpty() && run.isInterrupted()) {
-        // Takes over an interrupt that is still on its way, which would otherwise be a second one.
+        // Claim the run's interrupt if it is still pending, so that it does not arrive later as a
+        // second interrupt.
         run.interrupt();
         Thread.currentThread().interrupt();
       }
@@ -235,8 +245,8 @@ public final class CallTrigger {
         run.markEnded();
         run.group().unregister(run);
       } else if (job.isPresent()) {
-        // After the end of the lease, the run stays in the job's group, whose grace is still
-        // running.
+        // If the lease has ended, moveTo leaves the run in the job's group, whose grace period
+        // still applies.
         run.moveTo(groupBefore);
         run.leaveJob();
         if (!run.hasValidLease() && !run.mayFinish()) {

@@ -13,21 +13,25 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Delivers the one interrupt of a run, and none after {@link #leave}.
+ * Interrupts the thread of a run at most once, and never after {@link #leave}.
  *
  * <p>Runs of different elections can be nested on one thread, which has only one interrupt flag. So
- * a run that clears its interrupt leaves it to the enclosing runs that were interrupted meanwhile.
+ * when an inner run ends, it passes the flag on to any enclosing runs that were interrupted
+ * meanwhile, instead of clearing it.
  */
 abstract class InterruptibleThread implements TaskLauncher.RunThread {
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** How often to poll for the delivery of an interrupt, and then for the task to notice it. */
+  /**
+   * The maximum number of polls for the delivery of an interrupt. {@link #MAX_NOTICE_POLLS} limits
+   * the subsequent polls for the task to clear the interrupt flag.
+   */
   private static final int MAX_DELIVERY_POLLS = 1_000;
 
   private static final int MAX_NOTICE_POLLS = 50;
 
-  /** The runs on the current thread, from the outermost one. */
+  /** The runs on the current thread, outermost first. */
   private static final ThreadLocal<List<InterruptibleThread>> ENTERED =
       ThreadLocal.withInitial(List::of);
 
@@ -36,17 +40,20 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
   /** Completed by {@link #enter}, which thereby delivers an interrupt that came earlier. */
   private final CompletableFuture<Thread> entered = new CompletableFuture<>();
 
-  /** Taken by the interrupt or by {@link #leave}, whichever comes first. */
+  /** Set by {@link #interrupt} or by {@link #leave}, whichever is called first. */
   private final AtomicBoolean claimed = new AtomicBoolean();
 
   private final CompletableFuture<Void> delivered = new CompletableFuture<>();
 
-  /** False if the interrupt found the flag set, which then belongs to somebody else. */
+  /**
+   * Whether this run is responsible for clearing the thread's interrupt flag. False if other code
+   * had already set the flag when this run's interrupt was delivered.
+   */
   private volatile boolean ownsFlag;
 
   private volatile boolean left;
 
-  // Used by the run's thread alone.
+  // The following fields are confined to the run's thread.
   private List<InterruptibleThread> enclosing = List.of();
   private List<InterruptibleThread> uninterruptedAtEntry = List.of();
 
@@ -58,7 +65,7 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
     return ENTERED.get().stream().map(each -> each.run).toList();
   }
 
-  /** Called on the thread, before the task. */
+  /** Called on the run's thread, before the task starts. */
   final void enter() {
     enclosing = ENTERED.get();
     if (enclosing.isEmpty()) {
@@ -70,7 +77,10 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
     entered.complete(Thread.currentThread());
   }
 
-  /** Called on the thread, after the task. See {@link TaskLauncher.Borrowed#giveBack}. */
+  /**
+   * Called on the run's thread, after the task has ended. See {@link
+   * TaskLauncher.Borrowed#giveBack}.
+   */
   final boolean leave() {
     left = true;
     if (enclosing.isEmpty()) {
@@ -86,7 +96,8 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
       return false;
     }
     boolean wasSet = Thread.interrupted();
-    // Read after the flag was cleared: an interrupt that is claimed later sets it again itself.
+    // Check the enclosing runs after clearing the flag. If an enclosing run is interrupted after
+    // this check, its interrupt sets the flag again.
     List<InterruptibleThread> heirs =
         uninterruptedAtEntry.stream().filter(each -> each.claimed.get()).toList();
     for (InterruptibleThread heir : heirs) {
@@ -127,8 +138,8 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
     return entered.isDone() && entered.join().isInterrupted();
   }
 
-  // Polls, because a task that computes may never notice its interrupt. The polls are counted and
-  // not timed, so that a pause of the whole process does not use them up.
+  // This method polls, because a CPU-bound task may never check its interrupt flag. It counts the
+  // polls instead of measuring time, so that a pause of the whole process does not end the wait.
   @Override
   public final void awaitInterrupt() {
     for (int i = 0; i < MAX_DELIVERY_POLLS && !delivered.isDone() && !isFlagSet() && !left; i++) {

@@ -8,7 +8,7 @@ import io.github.election4j.ScheduledRun;
 import io.github.election4j.internal.schedule.StartedRun;
 import java.time.Instant;
 
-/** What a scheduled job gets to know about its run. For any thread. */
+/** The {@link ScheduledRun} that is passed to a scheduled job. Thread-safe. */
 public record JobRun(Run run, StartedRun started) implements ScheduledRun {
   @Override
   public long term() {
@@ -31,8 +31,9 @@ public record JobRun(Run run, StartedRun started) implements ScheduledRun {
   }
 
   /**
-   * Whether a job with {@code atLeastOnceWithin} that has just returned or thrown has left its work
-   * to the next leader. Such a run counts as interrupted, so its tick stays open.
+   * Returns whether the job has {@code atLeastOnceWithin} and may have stopped early because of a
+   * hand-over. Called just after the job has returned or thrown. Such a run counts as interrupted,
+   * so its tick stays open for the next leader.
    */
   public boolean isLeftOpen(boolean hasThrown) {
     return started.mayRepeat() && run.hasStoppedForHandOver(hasThrown);

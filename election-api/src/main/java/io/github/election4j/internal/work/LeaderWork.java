@@ -29,12 +29,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The tasks and jobs of one member. The methods with the names of {@code Election}'s implement
- * those. For any thread, except for the last section.
+ * Manages the tasks and jobs of one member. A method with the same name as a method of {@code
+ * Election} implements that method. The methods may be called from any thread, except for those in
+ * the last section, which are confined to the executor.
  */
 public final class LeaderWork {
 
-  /** A step may ask for {@link #awaitedByHandOver}, and must not visit 10,000 runs. */
+  /**
+   * Limits {@link #awaitedByHandOver}, which may be called in a step of the state machine and so
+   * must not iterate over 10,000 runs.
+   */
   private static final int MAX_LISTED_RUNS = 64;
 
   private final RunRegistry registry;
@@ -45,7 +49,8 @@ public final class LeaderWork {
   private final RecordKeeper records;
 
   /**
-   * {@code jobGrace} is the grace period of scheduled runs, and {@code taskGrace} of all others.
+   * {@code jobGrace} is the grace period of scheduled runs, and {@code taskGrace} is the grace
+   * period of all other runs.
    */
   public LeaderWork(WorkHost host, TaskLauncher launcher, Duration taskGrace, Duration jobGrace) {
     registry = new RunRegistry(host, launcher, taskGrace, jobGrace);
@@ -79,7 +84,10 @@ public final class LeaderWork {
     return jobs.list();
   }
 
-  /** Answers an envelope. The host must have verified that it comes from its stated sender. */
+  /**
+   * Handles a request for records and returns the reply. The host must have verified that the
+   * envelope comes from its stated sender.
+   */
   public CompletableFuture<Envelope> answer(Envelope request) {
     return records.answer(request);
   }
@@ -97,7 +105,7 @@ public final class LeaderWork {
         tasks.anyFailure().isPresent(), registry.groups().anyMatch(Group::isHanging));
   }
 
-  /** The member's counters together with those of its tasks. */
+  /** Returns the given counters of the member, together with the counters of its tasks and jobs. */
   public NamedCounters addTo(ElectionCounters counters) {
     return NamedCounters.of(counters, status(), runsCutShort())
         .with("task-working", isWorking() && (hasScheduledJobs() || isAnyRunning()) ? 1 : 0)
@@ -105,7 +113,10 @@ public final class LeaderWork {
         .with("job-runs-unfinished", outcomes.runsUnfinished());
   }
 
-  /** Adds failures, and stuck and hanging runs, to the detail, and keeps the condition. */
+  /**
+   * Returns {@code health} with any failures, stuck runs and hanging runs appended to its detail.
+   * The condition is unchanged.
+   */
   public ElectionHealth addTo(ElectionHealth health) {
     Set<String> troubles = new LinkedHashSet<>(outcomes.troubles());
     tasks
@@ -131,7 +142,10 @@ public final class LeaderWork {
     return registry.groups().anyMatch(Group::hasRuns);
   }
 
-  /** Whether a task or job runs, or a scheduled job may start. A run that hangs does not count. */
+  /**
+   * Returns whether a task or job is running, or a scheduled job may start. A run that has
+   * outlasted its grace period does not count.
+   */
   public boolean isWorking() {
     return registry.groups().anyMatch(Group::isWorking);
   }
@@ -140,7 +154,10 @@ public final class LeaderWork {
     return registry.currentRuns().findAny().isPresent();
   }
 
-  /** The first runs that a hand-over is waiting for: the name of each job, or empty for a task. */
+  /**
+   * Returns the oldest runs that a hand-over is waiting for. Each element is the name of a job, or
+   * empty for a task.
+   */
   public List<Optional<String>> awaitedByHandOver() {
     return registry
         .groups()
@@ -150,7 +167,10 @@ public final class LeaderWork {
         .toList();
   }
 
-  /** Blocks until the runs of a term have noticed their interrupts. For threads of listeners. */
+  /**
+   * Waits, for a bounded time, until the runs of a term have received their interrupts. Called on
+   * the threads of listeners.
+   */
   public void awaitInterrupts(long term) {
     registry
         .groups()
@@ -167,37 +187,46 @@ public final class LeaderWork {
     jobs.onLeadershipGained(leadership);
   }
 
-  /** Must follow each change of the lease other than a renewal, once readers can see it. */
+  /**
+   * Must be called after each change of the lease other than a renewal, once the change is visible
+   * to other threads.
+   */
   public void onLeaseChanged() {
     registry.onLeaseChanged();
   }
 
-  /** Must follow each change of {@link WorkHost#members}. */
+  /** Must be called after each change of {@link WorkHost#members}. */
   public void onMembersChanged() {
     records.onMembersChanged();
   }
 
-  /** Another process than before has replied under this id. */
+  /** Reports that a new process has replied under the member id {@code id}. */
   public void onPeerRestarted(String id) {
     records.onPeerRestarted(id);
   }
 
-  /** Takes the signs of life of other leaders. */
+  /** Returns the tracker to which the host reports the signs of life of other leaders. */
   public LegacyMembers legacy() {
     return records.legacy;
   }
 
-  /** Interrupts the runs of a hand-over now, and starts no more. Returns whether there were any. */
+  /**
+   * Immediately interrupts the runs that a hand-over is waiting for, and starts no further runs.
+   * Returns whether there were any such runs.
+   */
   public boolean endGrace() {
     return registry.interruptEnding();
   }
 
-  /** Asks for {@link WorkHost#onWorkEnded}, after the lease of this term was given up. */
+  /**
+   * Requests a call of {@link WorkHost#onWorkEnded} when the runs up to {@code term} have ended or
+   * overrun. Called after the lease of that term was given up.
+   */
   public void reportEndOf(long term) {
     registry.reportEndOf(term);
   }
 
-  /** Interrupts all runs. The member must have ended. */
+  /** Interrupts all runs. The member must already have stopped. */
   public void close() {
     tasks.close();
     registry.close();

@@ -7,11 +7,11 @@ package io.github.election4j.internal.work;
 import io.github.election4j.JobStatus;
 
 /**
- * The right of one call to run under its name. Either {@link #onRefused} follows, or {@link
- * #onStarted} and {@link #onEnded}.
+ * The permission for one call to run under a job name. The caller must invoke either {@link
+ * #onRefused}, or {@link #onStarted} and then {@link #onEnded}.
  */
 interface NameUse {
-  /** For a call that has no name, or whose thread has the name already. */
+  /** Used for a call that has no job name, or whose thread already holds that name. */
   NameUse NONE = () -> {};
 
   /** Whether the call is a run of a scheduled job, and so has the grace period of such runs. */

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** Logs and counts the runs that have failed or were cut short. For any thread. */
+/** Logs and counts the runs that have failed or were cut short. Thread-safe. */
 final class Outcomes {
 
   /** Bounds {@link #failedJobs} if an application gives each run a name of its own. */
@@ -27,18 +27,22 @@ final class Outcomes {
 
   private static final int MAX_NAMED_JOBS = 3;
 
-  /** The log queues 1,024 lines, and a new leader can find 10,000 unfinished runs at once. */
+  /**
+   * Limits the unfinished runs that are logged in one batch. The log's queue holds 1,024 lines, and
+   * a new leader can find 10,000 unfinished runs at once.
+   */
   private static final int MAX_LOGGED_RUNS = 500;
 
   /** {@code cutShort} is the exception for the caller of a job that was interrupted. */
   record Result(Outcome outcome, Optional<JobCutShortException> cutShort) {}
 
   /**
-   * Only the class is kept, because health's detail is published, and a message may hold secrets.
+   * A failure in a term. Only the class of the exception is kept, because it is published in the
+   * health detail, and the exception's message may contain secrets.
    */
   private record Failure(long term, Class<?> type) {}
 
-  /** Carries a stack into the log. It is never thrown. */
+  /** Passes the stack trace of a stuck run to the log. This exception is never thrown. */
   private static final class StackOfRun extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -54,22 +58,28 @@ final class Outcomes {
   private final AtomicLong cutShort = new AtomicLong();
   private volatile Optional<Throwable> lastFailure = Optional.empty();
 
-  /** The jobs whose latest run has failed. All calls of {@code runIfLeader} have the empty name. */
+  /**
+   * The jobs whose latest run has failed, by name. All calls of {@code runIfLeader} share the empty
+   * key.
+   */
   private final Map<Optional<String>, Failure> failedJobs = new ConcurrentHashMap<>();
 
-  /** By the names of the jobs. */
+  /** The latest failure of each failing schedule function, by job name. */
   private final Map<String, Failure> failedSchedules = new ConcurrentHashMap<>();
 
   private final Set<StartedRun> stuck = ConcurrentHashMap.newKeySet();
 
-  /** Confined to the worker of the jobs. */
+  /** Confined to the {@link BatchWorker} that schedules the jobs. */
   private int unfinishedInBatch;
 
   Outcomes(WorkHost host) {
     this.host = host;
   }
 
-  /** A registered task has thrown an exception that the end of its leadership explains. */
+  /**
+   * Logs that a registered task has thrown an exception because it was stopped, for example at the
+   * end of its leadership. This does not count as a failure.
+   */
   void onTaskStopped(Run run, Throwable thrown) {
     if (!(thrown instanceof InterruptedException) && run.markReported(thrown)) {
       String text = "A task was told to stop, and ended with " + thrown;
@@ -81,14 +91,14 @@ final class Outcomes {
     if (run.markReported(thrown)) {
       lastFailure = Optional.of(thrown);
       String topic = subject(job) + " failed with " + thrown.getClass().getName();
-      // The number keeps the log from folding different failures into one line.
+      // The failure number keeps the log from merging different failures into one line.
       String text = topic + " (failure " + failures.incrementAndGet() + ")";
       host.log(Level.ERROR, run.term(), topic, text, Optional.of(thrown));
     }
   }
 
   /**
-   * Reports the end of a call. {@code tracked} says whether the outcome counts for {@link
+   * Reports the end of a call. {@code tracked} is true if the outcome counts for {@link
    * TaskStatus#failing()}.
    */
   Result onCallEnded(Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
@@ -155,7 +165,7 @@ final class Outcomes {
     return stuck.size();
   }
 
-  /** What health says about the first few jobs that are stuck or failing. */
+  /** Returns the descriptions of the first few stuck or failing jobs, for the health detail. */
   List<String> troubles() {
     Stream<String> runs =
         failedJobs.entrySet().stream()
@@ -194,7 +204,7 @@ final class Outcomes {
     return host.holdsLease(failure.term());
   }
 
-  /** On the worker of the jobs. */
+  /** Called on the {@link BatchWorker} that schedules the jobs. */
   void onEvent(JobEvent event) {
     if (event.kind().isUnfinished()) {
       unfinished.incrementAndGet();
@@ -205,7 +215,7 @@ final class Outcomes {
     host.log(event);
   }
 
-  /** On the worker of the jobs. */
+  /** Called on the {@link BatchWorker} that schedules the jobs. */
   void onBatchEnded() {
     if (unfinishedInBatch > MAX_LOGGED_RUNS) {
       String text =
@@ -231,7 +241,8 @@ final class Outcomes {
             "%s was interrupted in term %d, so its work may be incomplete: %s"
                 .formatted(subject(job), run.term(), run.whyCutShort()));
     thrown.ifPresent(cut::initCause);
-    // What leaves the call is the new exception from a job, and the task's own from runIfLeader.
+    // Mark the exception that the call will throw: runJobIfLeader throws the new exception, and
+    // runIfLeader rethrows the task's exception.
     if ((job.isPresent() ? Optional.<Throwable>of(cut) : thrown)
         .map(run::markReported)
         .orElse(true)) {
@@ -243,7 +254,9 @@ final class Outcomes {
     return cut;
   }
 
-  /** A job that will not run again no longer counts as failing. */
+  /**
+   * Removes the failures of a job that will not run again, so that it no longer counts as failing.
+   */
   void forgetJob(String name) {
     failedJobs.remove(Optional.of(name));
     failedSchedules.remove(name);
@@ -253,7 +266,9 @@ final class Outcomes {
     return job.map(name -> "Job '" + name + "'").orElse("A task");
   }
 
-  /** Notes how the latest run of a job has ended, unless it was cut short. */
+  /**
+   * Records whether the latest run of a job has failed. Not called for a run that was cut short.
+   */
   private void setFailing(Optional<String> job, long term, Optional<Throwable> failure) {
     if (failure.isEmpty()) {
       failedJobs.computeIfPresent(job, (name, known) -> known.term() == term ? null : known);

@@ -21,9 +21,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
- * Keeps one member's records: it owns the store and the {@link Replication}, and carries their
- * messages over the host's transport. The transport's threads only queue their work for the worker,
- * because a lease depends on those threads.
+ * Manages the job records of one member. It owns the store and the {@link Replication}, and sends
+ * and receives their messages over the host's transport. The transport's threads only queue work
+ * for the worker, because a lease depends on those threads.
  */
 final class RecordKeeper {
 
@@ -49,18 +49,21 @@ final class RecordKeeper {
   private final Listener listener;
 
   /**
-   * False until this member has a job or a record, or gets an envelope. The worker has no work
-   * until then.
+   * Becomes true when this member first has a job or a record, or receives an envelope. The worker
+   * has no work until then.
    */
   private volatile boolean inUse;
 
   private Optional<Throwable> lastFailure = Optional.empty();
 
   interface Listener {
-    /** The member has a job, or has learned of one. On any thread. */
+    /** Called on any thread when this member first schedules a job or receives an envelope. */
     void onFirstUse();
 
-    /** Retracts the claims of an ended leadership before another leader reads. On the worker. */
+    /**
+     * Retracts the claims of a leadership that has ended, before another leader can read the
+     * records. Called on the worker.
+     */
     void beforeUpdate(Now now);
   }
 
@@ -75,7 +78,7 @@ final class RecordKeeper {
     replication = new Replication(store, legacy);
   }
 
-  /** The most bytes of records that one envelope of the host's transport can carry. */
+  /** Returns the maximum size of the records in one envelope of the host's transport, in bytes. */
   static int maxRecordsBytes(WorkHost host) {
     return RecordCodec.maxRecordsBytes(host.maxEnvelopeBodyBytes().orElse(Envelope.MAX_BODY_BYTES));
   }
@@ -91,21 +94,21 @@ final class RecordKeeper {
     }
   }
 
-  /** For any thread. */
+  /** May be called from any thread. */
   void onMembersChanged() {
     if (inUse) {
       worker.submit(() -> {});
     }
   }
 
-  /** For any thread. */
+  /** May be called from any thread. */
   void onPeerRestarted(String id) {
     if (inUse) {
       worker.submit(() -> replication.onPeerRestarted(id));
     }
   }
 
-  /** Gives the replication the present members, and returns them. On the worker. */
+  /** Passes the current members to the replication, and returns them. Called on the worker. */
   Members update(Now now) {
     Members members = host.members();
     listener.beforeUpdate(now);
@@ -113,14 +116,20 @@ final class RecordKeeper {
     return members;
   }
 
-  /** Present if this member's transport has no envelopes. For any thread. */
+  /**
+   * Returns a message for the health detail if this member's transport does not support envelopes.
+   * May be called from any thread.
+   */
   Optional<String> limitation() {
     return host.maxEnvelopeBodyBytes().isPresent()
         ? Optional.empty()
         : Optional.of("this member " + NO_ENVELOPES);
   }
 
-  /** Warns once if the transport has no envelopes. For any thread. */
+  /**
+   * Marks the records as in use, and warns once if the transport does not support envelopes. May be
+   * called from any thread.
+   */
   void onJobAdded() {
     markInUse();
     if (limitation().isPresent() && !warned.getAndSet(true)) {
@@ -129,7 +138,10 @@ final class RecordKeeper {
     }
   }
 
-  /** Answers an envelope whose sender the host has verified. For any thread. */
+  /**
+   * Handles a request whose sender the host has verified, and returns the reply. May be called from
+   * any thread.
+   */
   CompletableFuture<Envelope> answer(Envelope request) {
     markInUse();
     CompletableFuture<Envelope> reply = new CompletableFuture<>();
@@ -152,17 +164,20 @@ final class RecordKeeper {
     return reply;
   }
 
-  /** On the worker. */
+  /** Returns the latest failure to exchange records with a peer. Called on the worker. */
   Optional<Throwable> lastFailure() {
     return lastFailure;
   }
 
-  /** Sends what is due, and returns the time until the next call. On the worker. */
+  /**
+   * Sends the requests that are due, and returns the nanoseconds until this method must be called
+   * again. Called on the worker.
+   */
   long poll(Members members, long nowNanos) {
     return replication.poll(members, nowNanos, call -> send(members, call));
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // The callback takes the failure.
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback handles a failure.
   private void send(Members members, RecordCall call) {
     CompletableFuture<Envelope> reply;
     try {

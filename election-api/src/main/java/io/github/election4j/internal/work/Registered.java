@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A task or scheduled job whose runs have their own threads, one run at a time. It must be
- * constructed on the thread that registers it, whose context the runs get.
+ * A registered task or scheduled job. Its runs execute one at a time, on dedicated threads. An
+ * instance must be constructed on the registering thread, because the runs inherit the context of
+ * that thread.
  */
 abstract class Registered implements Registration {
 
@@ -26,15 +27,21 @@ abstract class Registered implements Registration {
     threads = launcher.withCallerContext(job);
   }
 
-  /** What one run does. */
+  /** The work of one run, and the callbacks for its end. */
   interface Body {
     /** Calls the application, on the thread of the run. */
     void execute(Run run) throws Exception;
 
-    /** Follows {@link #execute}, or the failure to start a thread. The run is still registered. */
+    /**
+     * Called after {@link #execute} has returned or thrown, or if no thread could be started. The
+     * run is still registered.
+     */
     void onReturned(Run run, Optional<Throwable> thrown);
 
-    /** Follows each successful {@link #launch}, on any thread, and possibly before it returns. */
+    /**
+     * Called on any thread when a run that {@link #launch} has started ends. This may happen before
+     * {@code launch} returns.
+     */
     void onEnded(Run run);
   }
 
@@ -59,7 +66,8 @@ abstract class Registered implements Registration {
         run.attach(threads.prepare(() -> executeAndReport(run, body), run, () -> end(run, body)));
     job.ifPresent(run::enterJob);
     latest = Optional.of(run);
-    // Read after the write of latest: close() finds this run, or this thread finds the close.
+    // Check isCancelled() after writing latest, so that either close() sees this run, or this
+    // thread sees the cancellation.
     if (!group.tryRegister(run) || isCancelled()) {
       run.markEnded();
       group.unregister(run);
@@ -87,7 +95,8 @@ abstract class Registered implements Registration {
   private static void end(Run run, Body body) {
     run.markEnded();
     try {
-      // First, so that the trigger has learned of the end when a hand-over completes.
+      // Report the end before unregistering, so that the trigger receives it before a hand-over
+      // completes.
       body.onEnded(run);
     } finally {
       run.group().unregister(run);

@@ -15,9 +15,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * One run of a task, in one term and on one thread. It is also the {@link Leadership} that the task
- * gets, so it knows whether the task has learned of the end. Calls of {@code runIfLeader} and
- * {@code runJobIfLeader} within the task belong to the same run. For any thread.
+ * One run of a task, in one term and on one thread. The run is also the {@link Leadership} that is
+ * passed to the task, so it can record whether the task has observed the end of the leadership.
+ * Calls of {@code runIfLeader} and {@code runJobIfLeader} within the task belong to the same run.
+ * The methods may be called from any thread, unless noted otherwise.
  */
 final class Run implements Leadership {
 
@@ -31,13 +32,16 @@ final class Run implements Leadership {
   /** The group whose grace period applies. Only the run's thread changes it. */
   private volatile Group group;
 
-  /** How many calls of {@code runJobIfLeader} are open. Only the run's thread writes it. */
+  /**
+   * The number of nested jobs that are open, which means that they have started and not ended. Only
+   * the run's thread writes this field.
+   */
   private volatile int jobs;
 
-  /** The name of the outermost open job, or of the last one. */
+  /** The name of the outermost open job. It keeps its value after that job has ended. */
   private volatile String jobName = "";
 
-  /** The names of the open jobs. Used by the run's thread alone, once it has started. */
+  /** The names of the open jobs. Confined to the run's thread once that thread has started. */
   private final List<String> openJobs = new ArrayList<>(1);
 
   private volatile boolean foundInvalid;
@@ -45,10 +49,10 @@ final class Run implements Leadership {
   private volatile boolean interrupted;
   private volatile boolean ended;
 
-  /** The exception that was reported last. Used by the run's thread alone, until it has ended. */
+  /** The exception that was reported last. Confined to the run's thread until the run has ended. */
   private Optional<Throwable> reported = Optional.empty();
 
-  /** {@code cancelled} says whether the registration of the task is closed. */
+  /** {@code cancelled} returns whether the registration of the task is closed. */
   Run(long number, Object owner, Group group, BooleanSupplier cancelled) {
     this.number = number;
     this.owner = owner;
@@ -99,15 +103,15 @@ final class Run implements Leadership {
 
   // ---- jobs
 
-  /** As {@link #isValid}, but the task learns nothing. */
+  /** Like {@link #isValid}, but does not record that the task has observed an invalid lease. */
   boolean hasValidLease() {
     return leadership.isValid();
   }
 
   /**
-   * Opens a job, and returns whether it may start. {@link #leaveJob} must follow in either case,
-   * unless the run ends with the job. A job inside another one may start during a hand-over, or the
-   * outer one would finish without it.
+   * Opens a job, and returns whether it may start. {@link #leaveJob} must be called in either case,
+   * unless the run ends with the job. A nested job may start during a hand-over, because the outer
+   * job would otherwise finish without the nested job's work.
    */
   @SuppressWarnings("NonAtomicVolatileUpdate") // One thread writes jobs.
   boolean enterJob(String name) {
@@ -115,8 +119,9 @@ final class Run implements Leadership {
       jobName = name;
     }
     openJobs.add(name);
-    // Safety: the write comes before the read of the lease. A step publishes the end of the lease
-    // before it calls mayFinish, so it spares this job, or this job does not start.
+    // Safety: jobs is incremented before the lease is read. The executor publishes the end of the
+    // lease before mayFinish is called. So either mayFinish sees this job and delays the interrupt,
+    // or this job does not start.
     return jobs++ > 0 ? !isCutShort() : hasValidLease();
   }
 
@@ -126,7 +131,7 @@ final class Run implements Leadership {
     openJobs.removeLast();
   }
 
-  /** Only for the run's own thread. */
+  /** Only the run's thread may call this method. */
   boolean isInJob(String name) {
     return openJobs.contains(name);
   }
@@ -140,14 +145,18 @@ final class Run implements Leadership {
     return isInJob() ? Optional.of(jobName) : Optional.empty();
   }
 
-  /** Whether a job is open during a hand-over, which delays the interrupt. */
+  /**
+   * Returns whether this run is in a job during a hand-over, in which case its interrupt is
+   * delayed.
+   */
   boolean mayFinish() {
     return jobs > 0 && leadership.isHandingOver();
   }
 
   /** Whether the end of the leadership may have kept the task from completing its work. */
   boolean isCutShort() {
-    // In this order, because a hand-over may begin between the two reads of the lease.
+    // Check hasValidLease before isHandingOver, because a hand-over may begin between the two
+    // reads.
     return interrupted || foundInvalid || !(hasValidLease() || leadership.isHandingOver());
   }
 
@@ -160,7 +169,9 @@ final class Run implements Leadership {
     return foundHandOver || (hasThrown && leadership.isHandingOver());
   }
 
-  /** Why the run has not finished, and what to do about it. */
+  /**
+   * Returns the part of a message that explains why the run was cut short, and how to avoid that.
+   */
   String whyCutShort() {
     if (cancelled.getAsBoolean() && interrupted) {
       return "the registration of its task was closed";
@@ -180,25 +191,33 @@ final class Run implements Leadership {
   }
 
   /**
-   * An exception that the end of the leadership explains is no failure: interrupts make I/O throw.
+   * Returns whether {@code thrown} counts as a failure of the task. An exception that the end of
+   * the leadership may have caused does not count, because an interrupt makes I/O operations throw.
    */
   boolean isFailure(Throwable thrown) {
     if (thrown instanceof InterruptedException || thrown instanceof JobCutShortException) {
       return hasValidLease() && !interrupted && !cancelled.getAsBoolean();
     }
-    // Outside of a job the interrupt is due as soon as the lease is gone.
+    // Outside a job, the run must stop as soon as the lease ends, even before its interrupt
+    // arrives.
     boolean toldToStop = isCutShort() || (!isInJob() && !hasValidLease());
     return !(thrown instanceof Exception && toldToStop);
   }
 
-  /** Returns false for an exception that an inner call has reported, so that it counts once. */
+  /**
+   * Marks an exception as reported. Returns false if a nested call has already reported it, so that
+   * each failure is counted once.
+   */
   boolean markReported(Throwable thrown) {
     boolean isNew = !reported.equals(Optional.of(thrown));
     reported = Optional.of(thrown);
     return isNew;
   }
 
-  /** A task may throw one instance again and again, and each of these failures counts. */
+  /**
+   * Clears the reported exception. A task may throw the same instance repeatedly, and each throw
+   * must count as a failure.
+   */
   void forgetReported() {
     reported = Optional.empty();
   }
@@ -210,11 +229,12 @@ final class Run implements Leadership {
   }
 
   /**
-   * Gives this run the grace period of another group of its term, unless that group accepts no more
-   * runs. Only for the run's own thread.
+   * Moves this run to another group of its term, so that the run gets the grace period of that
+   * group. Has no effect if {@code target} accepts no more runs. Only the run's thread may call
+   * this method.
    *
-   * <p>Safety: the run leaves its group only after {@code target} has accepted it as it would a new
-   * run, so a release waits for the run at every moment.
+   * <p>Safety: the run leaves its group only after {@code target} has accepted it under the same
+   * conditions as a new run. So the run is always in a group, and a release always waits for it.
    */
   void moveTo(Group target) {
     Group source = group;
@@ -225,23 +245,29 @@ final class Run implements Leadership {
     }
   }
 
-  /** Higher for a later run. */
+  /** Returns the sequence number of this run, which is higher for later runs. */
   long number() {
     return number;
   }
 
-  /** Whether this run is one of the registry {@code candidate}. A thread may serve several. */
+  /**
+   * Returns whether this run belongs to the registry {@code candidate}. One thread may execute runs
+   * of several registries.
+   */
   boolean belongsTo(Object candidate) {
     return owner.equals(candidate);
   }
 
-  /** Called once, before the run is registered. Returns its argument. */
+  /**
+   * Sets the thread of this run, and returns that thread. Called once, before the run is
+   * registered.
+   */
   <T extends RunThread> T attach(T own) {
     thread = own;
     return own;
   }
 
-  /** May block: see {@link RunThread#interrupt}. */
+  /** Interrupts this run unless it has ended. May block: see {@link RunThread#interrupt}. */
   void interrupt() {
     if (!ended) {
       interrupted = true;

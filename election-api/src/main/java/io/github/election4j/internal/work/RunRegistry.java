@@ -26,8 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Knows every run that has not ended, interrupts the runs of an ended leadership, and tells the
- * host when it may release the lease.
+ * Tracks every run that has not ended, interrupts the runs when their leadership ends, and notifies the host when the lease may be released.
  *
  * <p><b>Why no run starts after a release</b> (design, section 4 rule 17, Grace). A thread that
  * starts a run first registers it and <em>then</em> reads the lease, in {@link Group#tryRegister}.
@@ -47,26 +46,30 @@ import java.util.stream.Stream;
  * which leaves the last tenth for its cleanup. A run that outlasts the grace period has
  * <em>overrun</em>, and the member then lets its lease expire instead of releasing it.
  *
- * <p>Confined to the executor of {@link WorkHost#execute}, except where it says otherwise. It takes
- * no lock, because the executor must never wait for a thread of the application. The executor may
- * send the heartbeats, so it only counts runs, and another thread visits them to interrupt them.
+ * <p>This class is confined to the executor of {@link WorkHost#execute}, unless noted otherwise. It takes no lock, because the executor must never wait for a thread of the application. The executor may
+ * send the heartbeats, so it only counts runs, and another thread iterates over the runs to interrupt them.
  */
 final class RunRegistry {
 
   private static final double INTERRUPT_FRACTION = 0.9;
 
-  /** After this time an interrupt counts as blocked, and another thread delivers the rest. */
+  /**
+   * If the delivery of interrupts takes longer than this time, it is assumed to be blocked, and
+   * another thread delivers the remaining interrupts.
+   */
   private static final long BLOCKED_INTERRUPT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** Learns how a hand-over proceeds while its hold lasts. Called in the executor. */
+  /**
+   * The owner of a hold, which is notified of the progress of a hand-over. Called in the executor.
+   */
   interface Holder {
 
     void onHandOverBegun(long interruptNanos);
 
-    /** The hand-over now waits for nothing but the runs that have started under the hold. */
+    /** Called when the hand-over is waiting only for the runs that have started under the hold. */
     void onOtherRunsEnded();
 
-    /** The lease or the grace period has ended before the hold was released. */
+    /** Called if the lease or the grace period ends before the hold is released. */
     void onHoldLost();
   }
 
@@ -89,7 +92,7 @@ final class RunRegistry {
       new ConcurrentSkipListMap<>(
           Comparator.comparing(Key::scheduled).thenComparingLong(Key::term));
 
-  /** The term whose end the host waits for. */
+  /** The term for which the host is waiting for {@link WorkHost#onWorkEnded}. */
   private OptionalLong awaitedTerm = OptionalLong.empty();
 
   private boolean closed;
@@ -112,7 +115,7 @@ final class RunRegistry {
     return groups.values().stream();
   }
 
-  /** The runs on the calling thread, from the outermost one. */
+  /** Returns this registry's runs on the calling thread, outermost first. */
   Stream<Run> currentRuns() {
     return launcher.currentRuns().stream()
         .flatMap(
@@ -139,8 +142,9 @@ final class RunRegistry {
   // ---- in the executor
 
   /**
-   * Must follow each change of the lease other than a renewal. It looks at all groups, because a
-   * lease becomes valid by the clock, so a call can run in a leadership that no step has announced.
+   * Must be called after each change of the lease other than a renewal. This method checks all
+   * groups, because a lease can become valid merely through the passing of time. A call can
+   * therefore run in a leadership that the executor has not reported yet.
    */
   void onLeaseChanged() {
     for (Group group : groups.values()) {
@@ -175,7 +179,7 @@ final class RunRegistry {
       return;
     }
     long term = awaitedTerm.getAsLong();
-    // Safety: the hold is read before the runs, because a run may start for as long as it lasts.
+    // Safety: the hold is read before the runs, because a run may start as long as the hold lasts.
     Group scheduled = groups.get(new Key(term, true));
     Optional<Holder> holder = scheduled == null ? Optional.empty() : scheduled.holder;
     List<Group> left =
@@ -185,7 +189,7 @@ final class RunRegistry {
         holder.get().onOtherRunsEnded();
       }
     } else if (left.stream().allMatch(Group::hasOverrun)) {
-      // Safety: the report waits until every group has ended or overrun. It ends the heartbeats,
+      // Safety: report only when every group has ended or overrun. The report stops the heartbeats,
       // which keep other members from becoming active while runs are within their grace period.
       awaitedTerm = OptionalLong.empty();
       host.onWorkEnded(term, !left.isEmpty());
@@ -206,10 +210,13 @@ final class RunRegistry {
     private final Set<Run> runs =
         new ConcurrentSkipListSet<>(Comparator.comparingLong(Run::number));
 
-    /** The size of {@link #runs}, whose own methods are not volatile accesses. */
+    /**
+     * The size of {@link #runs}. It is counted separately, because the set's methods are not
+     * volatile accesses.
+     */
     private final AtomicInteger size = new AtomicInteger();
 
-    /** Present while the hold lasts. */
+    /** The owner of the hold, or empty if there is no hold. */
     private volatile Optional<Holder> holder = Optional.empty();
 
     private volatile Phase phase = Phase.LEADING;
@@ -226,16 +233,20 @@ final class RunRegistry {
       return new Run(numbers.incrementAndGet(), RunRegistry.this, this, cancelled);
     }
 
-    /** Returns whether the run may start. {@link #unregister} must follow in either case. */
+    /**
+     * Registers a run, and returns whether it may start. {@link #unregister} must be called in
+     * either case.
+     */
     boolean tryRegister(Run run) {
       runs.add(run);
       size.incrementAndGet();
-      // Safety: read after the registration. See the comment of RunRegistry.
+      // Safety: the lease is read after the run is registered. See the class comment of
+      // RunRegistry.
       return mayStart();
     }
 
     boolean mayStart() {
-      // In this order, because a hand-over may begin between the two reads of the lease.
+      // Check isValid before isHandingOver, because a hand-over may begin between the two reads.
       return leadership.isValid()
           || (leadership.isHandingOver() && holder.isPresent() && !isPastInterrupts());
     }
@@ -249,7 +260,10 @@ final class RunRegistry {
       return (leadership.isValid() || leadership.isHandingOver()) && holder.isPresent();
     }
 
-    /** Only the last run of an ended leadership gives the executor work. */
+    /**
+     * Removes a run. The executor is involved only when the last run of an ended leadership is
+     * removed.
+     */
     void unregister(Run run) {
       if (runs.remove(run) && size.decrementAndGet() == 0 && !leadership.isValid()) {
         if (holder.isEmpty()) {
@@ -283,7 +297,10 @@ final class RunRegistry {
       return (holder.isPresent() && mayStart()) || (hasRuns() && !hasOverrun());
     }
 
-    /** From the oldest. The executor must not visit all of them. */
+    /**
+     * Returns the runs, oldest first. The executor must not iterate over all of them, because its
+     * tasks must be short.
+     */
     Stream<Run> runs() {
       return hasRuns() ? runs.stream() : Stream.empty();
     }
@@ -327,7 +344,8 @@ final class RunRegistry {
 
     private void interruptAll() {
       if (phase == Phase.IN_GRACE) {
-        // Before the runs are read: a thread that registers a run later finds this phase.
+        // Set the phase before reading the runs, so that a thread that registers a run later sees
+        // this phase.
         phase = Phase.INTERRUPTED;
         interrupt(run -> true);
       }
@@ -357,7 +375,11 @@ final class RunRegistry {
       review();
     }
 
-    /** A thread that still registers a run with a retired group finds that the lease has ended. */
+    /**
+     * Removes this group once its leadership, its hold and its runs have ended. A thread that
+     * registers a run with a removed group finds that the lease has ended, and does not start the
+     * run.
+     */
     private void retireIfDone() {
       if (phase != Phase.LEADING && holder.isEmpty() && !hasRuns()) {
         timers.forEach(Registration::close);

@@ -8,21 +8,21 @@ import io.github.election4j.Leadership;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives runs their threads. The simulations replace those threads. */
+/** Provides the threads on which runs execute. The simulations supply their own implementation. */
 @FunctionalInterface
 public interface TaskLauncher {
 
   /**
    * Prepares one run on its own thread.
    *
-   * @param body throws nothing, because {@link Registered} takes the failures
+   * @param body never throws, because {@link Registered} catches the task's exceptions
    * @param onEnd runs on any thread, once, after the body has returned
    */
   OwnThread prepare(Runnable body, Leadership run, Runnable onEnd);
 
   /**
-   * The launcher for one registration, whose runs have the context of the calling thread. {@code
-   * job} is empty for a task.
+   * Returns a launcher for one registration, whose runs inherit the context of the calling thread.
+   * {@code job} is the job's name, or empty for a task.
    */
   default TaskLauncher withCallerContext(Optional<String> job) {
     return this;
@@ -33,26 +33,35 @@ public interface TaskLauncher {
     throw new UnsupportedOperationException("a simulation must call CallTrigger.begin");
   }
 
-  /** The runs on the calling thread, from the outermost one. They may belong to any election. */
+  /** Returns the runs on the calling thread, outermost first. They may belong to any election. */
   default List<Leadership> currentRuns() {
     return List.of();
   }
 
-  /** Runs code that interrupts threads, and may therefore block. Returns at once. */
+  /**
+   * Executes {@code interrupts} without blocking the caller. Interrupting a thread may block: see
+   * {@link RunThread#interrupt}.
+   */
   default void executeInterrupts(Runnable interrupts) {
     interrupts.run();
   }
 
-  /** Ends the threads that wait for a further run. */
+  /** Stops the idle threads that are waiting for another run. */
   default void close() {}
 
   /** The thread of one run. It is interrupted at most once, so that it can clean up undisturbed. */
   interface RunThread {
 
-    /** Closes the channel that the run is using, and so may wait for a disk that hangs. */
+    /**
+     * Interrupts the thread. An interrupt closes any channel that the run is using, so this method
+     * may block if a disk hangs.
+     */
     void interrupt();
 
-    /** Blocks until it has noticed its interrupt or ended, for a bounded time. Not for steps. */
+    /**
+     * Waits, for a bounded time, until the run has received its interrupt or has ended. Must not be
+     * called in a step of the state machine.
+     */
     default void awaitInterrupt() {}
 
     default List<StackTraceElement> stack() {
@@ -62,16 +71,19 @@ public interface TaskLauncher {
 
   interface OwnThread extends RunThread {
 
-    /** Returns at once. If it throws, the body does not run, and neither does {@code onEnd}. */
+    /**
+     * Starts the run without waiting for it. If this method throws, neither the body nor {@code
+     * onEnd} runs.
+     */
     void start();
   }
 
   interface Borrowed extends RunThread {
 
     /**
-     * Ends the run and clears its interrupt; none comes later. Called once, on the thread itself.
+     * Ends the run and clears its interrupt. The run does not interrupt the thread afterwards. Called once, on the borrowed thread.
      *
-     * @return whether the run was interrupted, and no code outside of it must learn of that
+     * @return true if the run was interrupted and the interrupt was meant for this run alone, so that it must not be passed on to the caller
      */
     boolean giveBack();
   }

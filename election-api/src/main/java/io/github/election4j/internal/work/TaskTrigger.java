@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Starts each registered task when a leadership is gained, and applies its {@link OnFailure}.
- * Confined to the executor, except where it says otherwise.
+ * Starts each registered task when a leadership is gained, and applies the task's {@link OnFailure}
+ * policy. Confined to the executor, unless noted otherwise.
  */
 final class TaskTrigger {
 
@@ -29,7 +29,7 @@ final class TaskTrigger {
   /** The tasks that may run again, in the order of their registration. */
   private final Set<Task> tasks = new LinkedHashSet<>();
 
-  /** The tasks whose latest run has failed. Other threads read it. */
+  /** The tasks whose latest run has failed. Other threads read this set. */
   private final Set<Task> failed = ConcurrentHashMap.newKeySet();
 
   private Optional<Leadership> gained = Optional.empty();
@@ -42,7 +42,7 @@ final class TaskTrigger {
     this.outcomes = outcomes;
   }
 
-  /** Registers a task, which starts at once if this member leads. For any thread. */
+  /** Registers a task, which starts at once if this member leads. May be called from any thread. */
   Registration add(LeadershipTask work, boolean onlyOnce, Optional<OnFailure> policy) {
     Task task = new Task(work, onlyOnce, policy);
     host.execute(
@@ -53,7 +53,7 @@ final class TaskTrigger {
     return task;
   }
 
-  /** For any thread. */
+  /** Returns the exception of any task that is failing. May be called from any thread. */
   Optional<Throwable> anyFailure() {
     return failed.stream().filter(Task::isFailing).flatMap(task -> task.failure.stream()).findAny();
   }
@@ -87,7 +87,7 @@ final class TaskTrigger {
     /** Whether the policy keeps the member from leading, until {@link #delay} is over. */
     private volatile boolean resigned;
 
-    /** The failure of the latest run, from its thread to the executor. */
+    /** The failure of the latest run. The run's thread writes it, and the executor reads it. */
     private volatile Optional<Throwable> failure = Optional.empty();
 
     /** True from the launch of a run until {@link #afterRun}. */
@@ -108,7 +108,10 @@ final class TaskTrigger {
       return resigned || (!isCancelled() && host.holdsLease(latest().orElseThrow().term()));
     }
 
-    /** Starts no second run in a term, and none while the run of an earlier term continues. */
+    /**
+     * Starts the task if this member leads. Does nothing if the task has already run in this term,
+     * or if its run of an earlier term has not ended.
+     */
     void startIfDue() {
       leadership()
           .filter(now -> latest().filter(run -> now.term() <= run.term()).isEmpty())
@@ -146,7 +149,8 @@ final class TaskTrigger {
     }
 
     /**
-     * Counts a failure in the same task as it applies the policy, so nobody sees just the count.
+     * Handles the end of a run. A failure is counted and its policy is applied in the same executor
+     * task, so no other executor task sees the count before the policy has taken effect.
      */
     private void afterRun(Run run) {
       busy = false;

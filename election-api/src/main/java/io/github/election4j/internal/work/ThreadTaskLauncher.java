@@ -16,19 +16,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs each task of the application on a thread of its own, with the context of the code that has
- * registered it.
+ * Runs each task of the application on its own thread, with the context of the thread that
+ * registered the task.
  *
- * <p>A thread inherits thread locals only from the thread that constructs it, and runs are started
- * by steps. So the registering thread constructs the thread of the first run, and that one
- * constructs the thread of the next run before it calls the task.
+ * <p>A thread inherits thread locals only from the thread that constructs it, but runs are started
+ * by the library's threads. So the registering thread constructs the thread of the first run, and
+ * each run's thread constructs the thread of the next run before it calls the task.
  *
- * <p>Starting a platform thread costs more than a short run, so the platform thread of a scheduled
- * job waits for a while and takes the next run too.
+ * <p>Starting a platform thread takes longer than a short run. So the platform thread of a
+ * scheduled job waits for a while after a run, and is reused for the job's next run.
  */
 public final class ThreadTaskLauncher implements TaskLauncher {
 
-  /** Makes the threads. A host may track them, so that its close can wait for them. */
+  /** Creates the threads. A host may track them, so that it can wait for them when it closes. */
   public interface Threads {
 
     /** An unstarted thread for the application's code, with the context of the calling thread. */
@@ -43,12 +43,15 @@ public final class ThreadTaskLauncher implements TaskLauncher {
       thread.start();
     }
 
-    /** Notes that work is under way on another thread, until the result is run. */
+    /**
+     * Records that work is under way on another thread. The caller runs the returned {@code
+     * Runnable} when that work has ended.
+     */
     default Runnable track(String purpose) {
       return () -> {};
     }
 
-    /** Runs a task that may block on another thread, and returns at once. */
+    /** Runs a task on another thread, and returns at once. The task may block. */
     void executeBlocking(String purpose, Runnable task);
   }
 
@@ -58,7 +61,7 @@ public final class ThreadTaskLauncher implements TaskLauncher {
   private static final CompletableFuture<Optional<ThreadRun>> NO_RUN =
       CompletableFuture.completedFuture(Optional.empty());
 
-  /** Bounds the waiting threads of an election, which may have 10,000 jobs. */
+  /** Limits the number of idle threads of an election, which may have 10,000 jobs. */
   private static final int MAX_IDLE_THREADS = 64;
 
   private final Threads threads;
@@ -66,15 +69,24 @@ public final class ThreadTaskLauncher implements TaskLauncher {
   /** Shared by the launchers of an election. */
   private final IdleThreads idleThreads;
 
-  /** Completing it gives the next run to the thread of the previous one, unless that has ended. */
+  /**
+   * Completing this future passes the next run to the thread of the previous run. The future is
+   * already complete if that thread is not waiting for a run.
+   */
   private volatile CompletableFuture<Optional<ThreadRun>> nextRun = NO_RUN;
 
-  /** The job comes last in a name, because logs show the end of a long name. */
+  /**
+   * The end of the thread name, which contains the job's name. The job's name comes last, because
+   * logs keep only the end of a long thread name.
+   */
   private final String nameSuffix;
 
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
-  /** Empty from the start of a run until its thread runs, and if that could not be started. */
+  /**
+   * The thread for the next run. Empty from the start of a run until the run's thread has
+   * constructed its successor, and empty if the run's thread could not be started.
+   */
   private volatile Optional<Unstarted> next = Optional.empty();
 
   public ThreadTaskLauncher(Threads threads) {
@@ -139,7 +151,10 @@ public final class ThreadTaskLauncher implements TaskLauncher {
     }
   }
 
-  /** Called before the end of a run is reported, because the next run may follow at once. */
+  /**
+   * Offers the current thread for the job's next run. Called before the end of the current run is
+   * reported, because the next run may follow at once.
+   */
   private CompletableFuture<Optional<ThreadRun>> offerThread() {
     if (Thread.currentThread().isVirtual()
         || nameSuffix.isEmpty()
@@ -149,7 +164,8 @@ public final class ThreadTaskLauncher implements TaskLauncher {
     CompletableFuture<Optional<ThreadRun>> offer = new CompletableFuture<>();
     idleThreads.waiting.add(offer);
     nextRun = offer;
-    // Read after the offer is in the set: close() writes, and then looks into the set.
+    // Read closed after adding the offer. close() sets closed and then reads the set, so the offer
+    // cannot be missed.
     if (idleThreads.closed) {
       offer.complete(Optional.empty());
     }
@@ -158,7 +174,7 @@ public final class ThreadTaskLauncher implements TaskLauncher {
 
   @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
   private Optional<ThreadRun> awaitRun(CompletableFuture<Optional<ThreadRun>> offer) {
-    // A flag that the job has left set must not reach its next run.
+    // Clear the interrupt flag, so that a flag left by this run does not affect the next run.
     Thread.interrupted();
     try {
       return offer.get(IDLE_NANOS, TimeUnit.NANOSECONDS);
@@ -189,7 +205,7 @@ public final class ThreadTaskLauncher implements TaskLauncher {
     }
   }
 
-  /** A thread that gets its body after its construction. */
+  /** An unstarted thread whose body is set after its construction. */
   private final class Unstarted {
 
     private volatile Runnable body = () -> {};
@@ -217,7 +233,10 @@ public final class ThreadTaskLauncher implements TaskLauncher {
       this.onEnd = onEnd;
     }
 
-    /** Takes {@link #next} only now, so that a run that may not start does not lose the context. */
+    /**
+     * Starts the run. {@link #next} is consumed here and not in {@code prepare}, so that a run that
+     * is refused does not discard the thread with the inherited context.
+     */
     @Override
     public void start() {
       if (!nextRun.complete(Optional.of(this))) {
@@ -234,7 +253,7 @@ public final class ThreadTaskLauncher implements TaskLauncher {
       thread.setContextClassLoader(loader);
     }
 
-    /** Returns the offer of this thread to the next run. */
+    /** Executes the run, and returns the future through which this thread receives its next run. */
     private CompletableFuture<Optional<ThreadRun>> run(boolean isFirst) {
       try {
         enter();

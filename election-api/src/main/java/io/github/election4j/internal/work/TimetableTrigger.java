@@ -27,9 +27,9 @@ import java.util.Optional;
 /**
  * Starts the runs that the {@link Timetable} chooses.
  *
- * <p>The timetable calls functions of the application, and a thousand runs may start at once. So it
- * is confined to {@link #worker}, which no lease depends on, and the executor only sends it events.
- * The {@link RecordKeeper} shares that worker.
+ * <p>The timetable calls functions of the application, and a thousand runs may start at once. So
+ * the timetable is confined to {@link #worker}, which no lease depends on, and the executor only
+ * sends events to that worker. The {@link RecordKeeper} uses the same worker.
  */
 final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listener {
 
@@ -45,10 +45,13 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
 
   private final BatchWorker worker;
 
-  /** The latest leadership, until it has a hold. Only the executor writes it. */
+  /**
+   * The latest leadership, as long as no hold has been taken for it. Only the executor writes this
+   * field.
+   */
   private volatile Optional<Gain> unheld = Optional.empty();
 
-  /** Only the worker writes it. */
+  /** Whether ticks cannot start because too few voters reply. Only the worker writes this field. */
   private volatile boolean stalled;
 
   // Confined to the worker.
@@ -80,15 +83,17 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
 
   @Override
   public void onFirstUse() {
-    // Read after isInUse() has become true. The executor writes unheld, and then reads isInUse().
+    // unheld is read after isInUse() has become true, and the executor writes unheld before it
+    // reads isInUse(). So at least one of the two threads causes the hold to be taken.
     if (unheld.isPresent()) {
       host.execute(this::holdIfLeading);
     }
   }
 
   /**
-   * Empty if a run under that name is under way, and it or this call belongs to a scheduled job. A
-   * tick that is due counts as such a run.
+   * Acquires a job name for a call. Returns empty if the name is in use, and either the existing
+   * run or this call belongs to a scheduled job. A tick that is due also counts as a use of the
+   * name.
    */
   Optional<NameUse> tryUse(String name, long term) {
     Optional<JobState> job = names.find(name);
@@ -119,7 +124,10 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     run.markEnded();
   }
 
-  /** Why no scheduled job can start, for health; empty if they can. */
+  /**
+   * Returns the reason why no scheduled job can start, for the health detail. Returns empty if jobs
+   * can start.
+   */
   Optional<String> obstacle() {
     if (worker.isInBatchFor(Timetable.MIN_STUCK_NANOS)) {
       return Optional.of("no job starts, because the function of a schedule does not return");
@@ -131,7 +139,10 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
         : Optional.empty();
   }
 
-  /** What scheduled jobs lose with this member's transport, for health; empty if nothing. */
+  /**
+   * Returns a message for the health detail if this member has scheduled jobs but its transport
+   * does not support envelopes.
+   */
   Optional<String> limitation() {
     return isEmpty() ? Optional.empty() : records.limitation();
   }
@@ -152,8 +163,9 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   }
 
   /**
-   * If no member has a scheduled job, the leader takes no hold, so its hand-over waits for no
-   * worker. Otherwise even a leader without jobs must keep the records up to date.
+   * Takes the hold for the current leadership if the records are in use. Even a leader without jobs
+   * must keep the records of other members' jobs up to date. If no member has a scheduled job, the
+   * leader takes no hold, so its hand-over does not wait for the worker.
    */
   private void holdIfLeading() {
     Optional<Gain> gain = unheld.filter(latest -> host.holdsLease(latest.leadership().term()));
@@ -270,7 +282,8 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     @Override
     void onCancelled() {
       outcomes.forgetJob(name);
-      // Before the name is free, so that the worker removes this job before it adds another.
+      // Queue the removal before freeing the name, so that the worker removes this job before it
+      // adds another job with the same name.
       worker.submit(() -> timetable.remove(name));
       names.remove(name);
     }
@@ -299,7 +312,8 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     @Override
     public void onReturned(Run run, Optional<Throwable> thrown) {
       Outcome own = outcomes.onScheduledRunEnded(run, started, thrown);
-      // A run without a thread is logged as a failure, but its work was never attempted.
+      // A run whose thread could not be started is logged as a failure. Its work was never
+      // attempted, so with atLeastOnceWithin it is recorded as interrupted.
       outcome = !hasThread && started.mayRepeat() ? Outcome.INTERRUPTED : own;
     }
 

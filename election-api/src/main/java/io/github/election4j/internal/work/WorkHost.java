@@ -18,10 +18,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
-/** What {@link LeaderWork} needs of its member. For any thread, except for the reports. */
+/**
+ * The services that {@link LeaderWork} needs from its member. The methods may be called from any
+ * thread, except for the reports in the last section, which are called in the executor.
+ */
 public interface WorkHost {
 
-  /** Named as the levels of {@code System.Logger}. */
+  /** The log levels, which have the same names as those of {@code System.Logger}. */
   enum Level {
     INFO,
     WARNING,
@@ -43,24 +46,39 @@ public interface WorkHost {
    */
   void execute(Runnable task);
 
-  /** Runs a task in the executor after a delay, unless the executor closes the result first. */
+  /**
+   * Runs a task in the executor after a delay. Closing the returned registration in the executor
+   * cancels the task.
+   */
   Registration executeAfter(long delayNanos, Runnable task);
 
-  /** Like {@link #executeAfter}, for the delay after a failed task, which the host also logs. */
+  /**
+   * Like {@link #executeAfter}, but for the delay after a task has failed. The host also logs the
+   * delay.
+   */
   Registration retryAfter(long delayNanos, OnFailure policy, Runnable task);
 
-  /** Runs a task that may block on a thread that no lease depends on. */
+  /** Runs a task on a thread that no lease depends on. The task may block. */
   void executeBlocking(String purpose, Runnable task);
 
-  /** Runs a short task on any thread, not before a time of {@link #nanoTime}. */
+  /**
+   * Runs a short task on any thread, no earlier than when {@link #nanoTime} reaches {@code
+   * atNanos}.
+   */
   void wakeAt(long atNanos, Runnable task);
 
-  /** Parks a thread of {@link #executeBlocking}, or returns false if the host cannot spare it. */
+  /**
+   * Parks the calling thread, which must be a thread of {@link #executeBlocking}, for at most
+   * {@code nanos}. Returns false without parking if the host allows no further parked threads.
+   */
   default boolean tryPark(long nanos) {
     return false;
   }
 
-  /** Repeated lines with the same {@code topic} may be counted instead of written. */
+  /**
+   * Writes a line to the log. Repeated lines with the same {@code topic} may be counted instead of
+   * written.
+   */
   void log(Level level, long term, String topic, String text, Optional<Throwable> cause);
 
   default void log(JobEvent event) {
@@ -71,12 +89,18 @@ public interface WorkHost {
   /** The leadership of the current term, which is valid only while this member is active. */
   Leadership leadership();
 
-  /** Whether the member has a lease in this term and has not given it up. It may have expired. */
+  /**
+   * Returns whether the member has a lease in {@code term} and has not given it up. The lease may
+   * have expired.
+   */
   boolean holdsLease(long term);
 
   Members members();
 
-  /** The size of the largest body of an envelope; empty if the transport has no envelopes. */
+  /**
+   * Returns the maximum size of an envelope's body, or empty if the transport does not support
+   * envelopes.
+   */
   default OptionalInt maxEnvelopeBodyBytes() {
     return OptionalInt.of(Envelope.MAX_BODY_BYTES);
   }
@@ -85,25 +109,28 @@ public interface WorkHost {
     return RecordFile.NONE;
   }
 
-  /** As {@code EnvelopeTransport.exchange}, with a timeout that the host chooses. */
+  /** Like {@code EnvelopeTransport.exchange}, with a timeout that the host chooses. */
   CompletableFuture<Envelope> exchange(String peer, Envelope request);
 
   // ---- reports, in the executor
 
   /**
-   * Answers {@link LeaderWork#reportEndOf}. If {@code overran}, a run has outlasted its grace
-   * period, and the member must not release its lease.
+   * Called in response to {@link LeaderWork#reportEndOf}. If {@code overran} is true, a run has
+   * outlasted its grace period, and the member must not release its lease.
    */
   void onWorkEnded(long term, boolean overran);
 
   void onOverrun(TaskOverrun event);
 
-  /** Whether a run has outlasted its grace period and has still not ended. */
+  /** Reports whether a run has outlasted its grace period and has still not ended. */
   void setHanging(boolean hanging);
 
-  /** Whether the policy of a failed task forbids this member to lead. */
+  /** Reports whether the policy of a failed task currently keeps this member from leading. */
   void setResigned(boolean resigned);
 
-  /** Runs of an ended leadership have all ended. Unlike the other reports, on any thread. */
+  /**
+   * Reports that the last run in a group has ended after the end of its leadership. Unlike the
+   * other reports, this method may be called on any thread.
+   */
   default void onRunsEnded() {}
 }
