@@ -20,20 +20,25 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The ticks of {@link Schedule#of}. Cron parsers skip, repeat or even go backwards when the zone's
- * offset changes. So around a change, a function of the local time is evaluated with a fixed
- * offset, and this class maps its results into the zone.
+ * Computes the ticks of {@link Schedule#of}. When the zone's offset changes, as for daylight saving
+ * time, cron parsers skip ticks, repeat ticks or even return earlier times. So near such a change,
+ * this class calls a function that depends on the local time with a fixed offset, and converts the
+ * results to the zone.
  */
 final class FunctionTicks {
-  /** No change of an offset has moved the clocks further. */
+  /** The largest amount by which a change of a zone's offset has ever moved the clocks. */
   private static final Duration MAX_SHIFT = Duration.ofDays(1);
 
-  /** No period that a schedule may count in instants divides this offset. */
+  /**
+   * An offset that is not a multiple of any usual period. A function that computes with instants
+   * therefore returns different local times for this offset and for UTC.
+   */
   private static final ZoneOffset ODD_OFFSET = ZoneOffset.ofTotalSeconds(433);
 
   /**
-   * A tick further ahead is returned without visiting each change of the offset before it. A
-   * function may return {@code LocalDateTime.MAX} for "never", which is two billion changes ahead.
+   * A tick beyond this horizon is returned without examining each offset change before the tick. A
+   * function may return {@code LocalDateTime.MAX} to mean "never", which is two billion changes
+   * ahead.
    */
   private static final Duration HORIZON = Duration.ofDays(36_525);
 
@@ -85,8 +90,9 @@ final class FunctionTicks {
   }
 
   /**
-   * False for a function that returns fixed instants, adds to its argument, or needs a certain
-   * zone. A fixed offset would move the ticks of such a function.
+   * Returns whether the function's ticks depend only on the local time, as with a cron expression.
+   * Returns false for a function that returns fixed instants, adds a duration to its argument, or
+   * requires a specific zone. A fixed offset would move the ticks of such a function.
    */
   private boolean dependsOnLocalTime(LocalDateTime after) {
     try {
@@ -97,7 +103,10 @@ final class FunctionTicks {
     }
   }
 
-  /** {@code first} is the first change that can affect a tick after that time. */
+  /**
+   * Returns the next tick, taking each offset change from {@code first} onwards into account.
+   * {@code first} is the earliest change that can affect a tick after {@code after}.
+   */
   private Optional<Instant> nextAcross(ZoneOffsetTransition first, Instant after) {
     Instant from = after;
     for (ZoneOffsetTransition change = first; ; ) {
@@ -114,10 +123,11 @@ final class FunctionTicks {
     }
   }
 
-  /** The next tick, if this were the zone's only change. */
+  /** Returns the next tick, assuming that {@code change} is the zone's only offset change. */
   private Optional<Instant> nextAround(ZoneOffsetTransition change, Instant after) {
-    // The skipped or repeated times end here. Up to here the old offset applies, which delays a
-    // skipped time by the gap, and chooses the first occurrence of a repeated time.
+    // The skipped or repeated local times last until end. The old offset applies until then, which
+    // delays a skipped time by the length of the gap, and selects the first occurrence of a
+    // repeated time.
     LocalDateTime end = change.isGap() ? change.getDateTimeAfter() : change.getDateTimeBefore();
     Optional<Instant> withOldOffset =
         nextLocal(LocalDateTime.ofInstant(after, change.getOffsetBefore()))
@@ -146,8 +156,9 @@ final class FunctionTicks {
   }
 
   /**
-   * For the other functions: whether a tick only repeats the local time of the tick before, and
-   * none follows within the shift.
+   * Returns whether {@code tick} is the second occurrence of an earlier tick's local time, and no
+   * further tick follows within the length of the overlap. Used for functions for which {@link
+   * #dependsOnLocalTime} is false.
    */
   private boolean isRepeatedTime(ZonedDateTime tick) {
     ZonedDateTime first = tick.withEarlierOffsetAtOverlap();

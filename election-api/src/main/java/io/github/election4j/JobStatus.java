@@ -9,8 +9,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a member knows about one {@linkplain Election#schedule scheduled job}, no matter which
- * member has run it: see {@link Election#jobs()}. Immutable. All times are those of the wall clock
+ * The status of one {@linkplain Election#schedule scheduled job} as recorded on this member, regardless of which member has run the job: see {@link Election#jobs()}. Immutable. All times are those of the wall clock
  * of the member that ran the job.
  *
  * @since 0.1
@@ -25,7 +24,7 @@ public interface JobStatus {
   String name();
 
   /**
-   * Returns a description of the schedule for people, whose format may change.
+   * Returns a human-readable description of the schedule. The format may change.
    *
    * @return the description
    */
@@ -48,7 +47,7 @@ public interface JobStatus {
   Optional<Run> latestRun();
 
   /**
-   * Returns the run under way. After a leader has crashed, its run remains here until the next
+   * Returns the run under way. After a leader has crashed, this method still returns that leader's run until the next
    * leader is elected.
    *
    * @return the latest run, unless it has ended
@@ -105,7 +104,7 @@ public interface JobStatus {
     String memberId();
 
     /**
-     * Returns the term in which that member led.
+     * Returns the term of the leadership in which the run started.
      *
      * @return the term
      */
@@ -118,7 +117,9 @@ public interface JobStatus {
    * @since 0.1
    */
   enum Outcome {
-    /** The job has returned within its leadership. */
+    /**
+     * The job has returned normally, and its run was not cut short by the end of the leadership.
+     */
     SUCCEEDED,
     /** The job has thrown an exception. */
     FAILED,
@@ -127,7 +128,10 @@ public interface JobStatus {
      * Schedule#atLeastOnceWithin}, a run that has stopped for a hand-over has this outcome too.
      */
     INTERRUPTED,
-    /** The leader has not reported the end, usually because it crashed or was cut off. */
+    /**
+     * The leader has not reported the end of the run, usually because the leader crashed or was cut
+     * off.
+     */
     UNKNOWN
   }
 }

@@ -18,7 +18,7 @@ public interface ScheduledJob {
    * because a hand-over does not wait for work on other threads.
    *
    * @param run the term and the scheduled time of this run; never null
-   * @throws Exception if the run fails. The exception is logged as a warning and counted in {@link
+   * @throws Exception if the run fails. The exception is logged at ERROR and counted in {@link
    *     Election#tasks()}, and the schedule continues
    */
   void run(ScheduledRun run) throws Exception;

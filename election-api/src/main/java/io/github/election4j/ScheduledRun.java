@@ -38,11 +38,9 @@ public interface ScheduledRun {
   boolean isValid();
 
   /**
-   * Returns whether the next leader is waiting for this run. A long run that can stop early should
-   * then do so.
+   * Returns whether the next leader is waiting for this run. If so, a long run should stop early if it can.
    *
-   * <p>With {@link Schedule#atLeastOnceWithin}, a run to which this method has returned true counts
-   * as interrupted however it ends, and the next leader repeats its tick. Without that option, a
+   * <p>With {@link Schedule#atLeastOnceWithin}, once this method has returned true, the run counts as interrupted regardless of how it ends, and the next leader repeats its tick. Without that option, a
    * run that returns early counts as a success, and the remaining work waits for the next tick.
    *
    * @return true during a hand-over: see {@link Leadership#isHandingOver()}

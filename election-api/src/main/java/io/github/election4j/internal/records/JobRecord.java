@@ -60,7 +60,7 @@ public record JobRecord(
    *
    * @param covered no tick up to this time may start, except for {@code open}
    * @param next the first tick after {@code covered}, by the schedule of the leader
-   * @param open the latest tick that has started, unless a run has ended since
+   * @param open the latest tick that has started, unless a run has since succeeded or failed, or the tick was given up
    * @param crashes how many starts of {@code open} have had an unknown outcome
    */
   public record Plan(Instant covered, Optional<Instant> next, Optional<Instant> open, int crashes) {
@@ -144,7 +144,10 @@ public record JobRecord(
     return schedule.contains(AT_LEAST_ONCE) || schedule.length() == MAX_SCHEDULE_LENGTH;
   }
 
-  /** Whether the last run that has ended was interrupted, and may have to be repeated. */
+  /**
+   * Returns whether the job {@linkplain #mayRepeat may repeat} its runs, and its last outcome is
+   * {@code INTERRUPTED}.
+   */
   public boolean isLeftOpen() {
     return mayRepeat() && lastOutcome.equals(Optional.of(Outcome.INTERRUPTED));
   }

@@ -142,7 +142,10 @@ public final class RecordCodec {
     return new Envelope(sender, KINDS.indexOf(message.kind()) + 1, bytes.toByteArray());
   }
 
-  /** A time as other members receive it, which differs only near the limits of {@link Instant}. */
+  /**
+   * Returns a time as other members would decode it. The result differs from {@code time} only near
+   * the limits of {@link Instant}.
+   */
   public static Instant clamp(Instant time) {
     return Instant.ofEpochSecond(
         Math.clamp(time.getEpochSecond(), -MAX_SECONDS, MAX_SECONDS), time.getNano());
@@ -221,7 +224,7 @@ public final class RecordCodec {
     return new RecordMessage(KINDS.get(envelope.kind() - 1), term, after, through, memory, records);
   }
 
-  /** Reads and checks one record, none of whose terms may exceed {@code maxTerm}. */
+  /** Reads and validates one record. The terms in the record must not exceed {@code maxTerm}. */
   public static JobRecord readRecord(DataInputStream in, long maxTerm) throws IOException {
     Reader<Instant> time = () -> readInstant(in);
     String name = in.readUTF();
