@@ -41,8 +41,8 @@ class MachineSettingsTest {
 
   @Test
   @DisplayName(
-      "Failover and hand-over times stretch with the election timeout, but"
-          + " the grace period does not")
+      "With promises stretched to 2 s, the maximum election timeout is 4 s, the hand-over timeout"
+          + " is 5 s, and the longest failover is 10 s")
   void atTheCeiling() {
     assertEquals(4_000 * MILLISECOND, settings.ceiling().maxElectionNanos());
     assertEquals(5_000 * MILLISECOND, settings.ceiling().handOverNanos());

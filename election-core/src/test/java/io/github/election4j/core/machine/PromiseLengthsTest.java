@@ -18,13 +18,13 @@ class PromiseLengthsTest {
   private static final MachineSettings FIXED = MachineSettings.of(ElectionSettings.DEFAULTS);
   private static final MachineSettings SETTINGS = FIXED.stretchingUpTo(2_000 * MILLISECOND);
 
-  @ParameterizedTest(name = "after a refusal of {0} ms it tries {1} ms")
+  @ParameterizedTest(name = "After a peer refuses a promise of {0} ms, a member requests {1} ms")
   @CsvSource({"2000,1200", "1200,600", "601,600", "300,150", "151,150"})
   void stepsDownOneLength(long refused, long next) {
     assertEquals(next * MILLISECOND, SETTINGS.shorterThan(refused * MILLISECOND));
   }
 
-  @ParameterizedTest(name = "by default, after a refusal of {0} ms it tries {1} ms")
+  @ParameterizedTest(name = "With the default settings, a member requests a promise of {1} ms after a peer refuses {0} ms")
   @CsvSource({"2000,1000", "1100,1000", "1000,500"})
   void stepsBelowTheDefault(long refused, long next) {
     MachineSettings defaults = MachineSettings.of(Election.builder().settings());
@@ -34,7 +34,7 @@ class PromiseLengthsTest {
     assertEquals(FIXED.promiseNanos(), FIXED.minPromiseNanos());
   }
 
-  @ParameterizedTest(name = "for a promise of {0} ms it stores {1} ms")
+  @ParameterizedTest(name = "For a promise of {0} ms, a member stores a length of {1} ms in its vote record")
   @CsvSource({"100,100", "150,150", "151,300", "350,600", "600,600", "1250,2000", "3000,3000"})
   void storesADoubledLength(long promise, long stored) {
     assertEquals(stored * MILLISECOND, SETTINGS.storedNanos(promise * MILLISECOND));

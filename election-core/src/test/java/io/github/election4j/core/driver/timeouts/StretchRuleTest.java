@@ -21,7 +21,7 @@ class StretchRuleTest {
   private static final MachineSettings SETTINGS = FIXED.stretchingUpTo(2_000 * MILLISECOND);
   private static final StretchRule RULE = new StretchRule(SETTINGS);
 
-  @ParameterizedTest(name = "a delay of {0} ms calls for {1} ms")
+  @ParameterizedTest(name = "For a delay of {0} ms, the stretch rule chooses a promise of {1} ms")
   @CsvSource({
     "0,150",
     "36,150",
@@ -38,7 +38,7 @@ class StretchRuleTest {
     assertEquals(FIXED.promiseNanos(), new StretchRule(FIXED).promiseFor(delay * MILLISECOND));
   }
 
-  @ParameterizedTest(name = "by default, a delay of {0} ms calls for {1} ms")
+  @ParameterizedTest(name = "With the default settings and a delay of {0} ms, the stretch rule chooses a promise of {1} ms")
   @CsvSource({"0,1000", "340,1000", "350,1100", "600,1400", "900,1800", "60000,2000"})
   void stretchesTheDefaultInShortSteps(long delay, long promise) {
     StretchRule rule =
