@@ -9,8 +9,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The status of one {@linkplain Election#schedule scheduled job} as recorded on this member, regardless of which member has run the job: see {@link Election#jobs()}. Immutable. All times are those of the wall clock
- * of the member that ran the job.
+ * The status of one {@linkplain Election#schedule scheduled job} as recorded on this member,
+ * regardless of which member has run the job: see {@link Election#jobs()}. Immutable. All times are
+ * those of the wall clock of the member that ran the job.
  *
  * @since 0.1
  */
@@ -47,8 +48,8 @@ public interface JobStatus {
   Optional<Run> latestRun();
 
   /**
-   * Returns the run under way. After a leader has crashed, this method still returns that leader's run until the next
-   * leader is elected.
+   * Returns the run under way. After a leader has crashed, this method still returns that leader's
+   * run until the next leader is elected.
    *
    * @return the latest run, unless it has ended
    */

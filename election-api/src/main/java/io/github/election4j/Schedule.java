@@ -18,8 +18,9 @@ import java.util.function.UnaryOperator;
 
 /**
  * Specifies when a {@linkplain Election#schedule scheduled job} runs: either at wall-clock times,
- * which are called <em>ticks</em>, or with a fixed delay between its runs. Immutable. A null argument is rejected immediately; all other errors are reported when the job is registered, with the job's
- * name.
+ * which are called <em>ticks</em>, or with a fixed delay between its runs. Immutable. A null
+ * argument is rejected immediately; all other errors are reported when the job is registered, with
+ * the job's name.
  *
  * @since 0.1
  */
@@ -112,9 +113,9 @@ public final class Schedule {
    * keeps its own time zone can lose the tick in the hour that daylight saving time skips; with
    * Quartz, call {@code setTimeZone} with the argument's zone in each call.
    *
-   * <p>The function may add a duration to its argument, as {@code after.plusDays(3)} does. The ticks are then
-   * counted from the job's first registration. A schedule whose last tick has passed is accepted
-   * with a line in the log, but a schedule that has had no tick since 1970 is refused.
+   * <p>The function may add a duration to its argument, as {@code after.plusDays(3)} does. The
+   * ticks are then counted from the job's first registration. A schedule whose last tick has passed
+   * is accepted with a line in the log, but a schedule that has had no tick since 1970 is refused.
    *
    * @param next returns the first tick after its argument, or null if there is none. It must return
    *     quickly, and give the same result for the same argument on all members
@@ -128,7 +129,8 @@ public final class Schedule {
   }
 
   /**
-   * Like {@link #of(UnaryOperator, ZoneId)}, but includes the given expression in the schedule's description, which appears in {@link JobStatus#schedule()} and in the log.
+   * Like {@link #of(UnaryOperator, ZoneId)}, but includes the given expression in the schedule's
+   * description, which appears in {@link JobStatus#schedule()} and in the log.
    *
    * @param next returns the first tick after its argument, or null if there is none
    * @param zone the time zone of the function's argument
@@ -171,16 +173,22 @@ public final class Schedule {
 
   /**
    * Returns a copy of this schedule whose unfinished runs are repeated. A leader runs the latest
-   * tick again if that tick lies within the given time, and no member has a record that its run has finished. The repeated run has the same {@link ScheduledRun#scheduledTime()}.
+   * tick again if that tick lies within the given time, and no member has a record that its run has
+   * finished. The repeated run has the same {@link ScheduledRun#scheduledTime()}.
    *
    * <p>A run that returns or throws has finished, so <b>an exception causes no retry.</b> A run has
    * not finished if it was killed or interrupted, if {@link ScheduledRun#isHandingOver()} has
-   * returned true to it, if it has thrown during a hand-over, or if no thread could be started for it.
+   * returned true to it, if it has thrown during a hand-over, or if no thread could be started for
+   * it.
    *
-   * <p>The job must tolerate a second run of a tick. Without a state directory, the records are lost when all members restart, so the leader then repeats even a tick that has finished. For
-   * the same reason, the first deployment of the job runs its latest tick, if that tick lies within the given time. If the leader crashes during three runs of a tick, the tick is given up with a warning, because the job may be the cause of the crashes.
+   * <p>The job must tolerate a second run of a tick. Without a state directory, the records are
+   * lost when all members restart, so the leader then repeats even a tick that has finished. For
+   * the same reason, the first deployment of the job runs its latest tick, if that tick lies within
+   * the given time. If the leader crashes during three runs of a tick, the tick is given up with a
+   * warning, because the job may be the cause of the crashes.
    *
-   * <p>A schedule with a fixed delay cannot have this option, because such a job already runs at the start of each leadership.
+   * <p>A schedule with a fixed delay cannot have this option, because such a job already runs at
+   * the start of each leadership.
    *
    * @param time how long after a tick its run may be repeated; more than 0, and at most 100 years
    * @return the changed schedule

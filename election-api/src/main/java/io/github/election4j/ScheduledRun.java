@@ -38,10 +38,13 @@ public interface ScheduledRun {
   boolean isValid();
 
   /**
-   * Returns whether the next leader is waiting for this run. If so, a long run should stop early if it can.
+   * Returns whether the next leader is waiting for this run. If so, a long run should stop early if
+   * it can.
    *
-   * <p>With {@link Schedule#atLeastOnceWithin}, once this method has returned true, the run counts as interrupted regardless of how it ends, and the next leader repeats its tick. Without that option, a
-   * run that returns early counts as a success, and the remaining work waits for the next tick.
+   * <p>With {@link Schedule#atLeastOnceWithin}, once this method has returned true, the run counts
+   * as interrupted regardless of how it ends, and the next leader repeats its tick. Without that
+   * option, a run that returns early counts as a success, and the remaining work waits for the next
+   * tick.
    *
    * @return true during a hand-over: see {@link Leadership#isHandingOver()}
    */

@@ -60,7 +60,8 @@ public record JobRecord(
    *
    * @param covered no tick up to this time may start, except for {@code open}
    * @param next the first tick after {@code covered}, by the schedule of the leader
-   * @param open the latest tick that has started, unless a run has since succeeded or failed, or the tick was given up
+   * @param open the latest tick that has started, unless a run has since succeeded or failed, or
+   *     the tick was given up
    * @param crashes how many starts of {@code open} have had an unknown outcome
    */
   public record Plan(Instant covered, Optional<Instant> next, Optional<Instant> open, int crashes) {

@@ -7,7 +7,8 @@ package io.github.election4j.internal.schedule;
 import java.time.Instant;
 
 /**
- * An event of a job that is reported to the operator. {@link #text} is written to the log, and the simulation's checker reads the components.
+ * An event of a job that is reported to the operator. {@link #text} is written to the log, and the
+ * simulation's checker reads the components.
  *
  * @param tick the tick that the event is about, or the first of several
  * @param detail the part of the log message that follows the job's quoted name

@@ -26,12 +26,14 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * Decides which scheduled jobs of one member start, and when (design, section 10). The caller reports each event, and then calls {@link #poll}. This class reads no clock and starts no thread. Not
- * thread-safe.
+ * Decides which scheduled jobs of one member start, and when (design, section 10). The caller
+ * reports each event, and then calls {@link #poll}. This class reads no clock and starts no thread.
+ * Not thread-safe.
  *
- * <p>For a job with ticks, {@link TickPlanner} first finds the next tick. The job
- * then waits in the {@link DueQueue}. When the tick is due, {@link RunRecorder} <em>claims</em> the tick in the job's record, and the run starts once a majority holds that record. A job with a fixed delay needs neither a
- * plan nor a claim.
+ * <p>For a job with ticks, {@link TickPlanner} first finds the next tick. The job then waits in the
+ * {@link DueQueue}. When the tick is due, {@link RunRecorder} <em>claims</em> the tick in the job's
+ * record, and the run starts once a majority holds that record. A job with a fixed delay needs
+ * neither a plan nor a claim.
  *
  * <p>The methods call the functions of the application's schedules, so they must not run on a
  * thread that a lease depends on.

@@ -26,7 +26,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Tracks every run that has not ended, interrupts the runs when their leadership ends, and notifies the host when the lease may be released.
+ * Tracks every run that has not ended, interrupts the runs when their leadership ends, and notifies
+ * the host when the lease may be released.
  *
  * <p><b>Why no run starts after a release</b> (design, section 4 rule 17, Grace). A thread that
  * starts a run first registers it and <em>then</em> reads the lease, in {@link Group#tryRegister}.
@@ -46,8 +47,10 @@ import java.util.stream.Stream;
  * which leaves the last tenth for its cleanup. A run that outlasts the grace period has
  * <em>overrun</em>, and the member then lets its lease expire instead of releasing it.
  *
- * <p>This class is confined to the executor of {@link WorkHost#execute}, unless noted otherwise. It takes no lock, because the executor must never wait for a thread of the application. The executor may
- * send the heartbeats, so it only counts runs, and another thread iterates over the runs to interrupt them.
+ * <p>This class is confined to the executor of {@link WorkHost#execute}, unless noted otherwise. It
+ * takes no lock, because the executor must never wait for a thread of the application. The executor
+ * may send the heartbeats, so it only counts runs, and another thread iterates over the runs to
+ * interrupt them.
  */
 final class RunRegistry {
 

@@ -81,9 +81,11 @@ public interface TaskLauncher {
   interface Borrowed extends RunThread {
 
     /**
-     * Ends the run and clears its interrupt. The run does not interrupt the thread afterwards. Called once, on the borrowed thread.
+     * Ends the run and clears its interrupt. The run does not interrupt the thread afterwards.
+     * Called once, on the borrowed thread.
      *
-     * @return true if the run was interrupted and the interrupt was meant for this run alone, so that it must not be passed on to the caller
+     * @return true if the run was interrupted and the interrupt was meant for this run alone, so
+     *     that it must not be passed on to the caller
      */
     boolean giveBack();
   }

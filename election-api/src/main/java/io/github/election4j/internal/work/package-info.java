@@ -7,15 +7,19 @@
  * implement {@link io.github.election4j.internal.work.WorkHost}, and call {@link
  * io.github.election4j.internal.work.LeaderWork}. Not part of the API.
  *
- * <p>Read {@code RunRegistry} first. Every run is registered there, and its class comment explains why no
- * run can start after a release. A <em>trigger</em> only decides when a run should start:
+ * <p>Read {@code RunRegistry} first. Every run is registered there, and its class comment explains
+ * why no run can start after a release. A <em>trigger</em> only decides when a run should start:
  *
  * <ul>
  *   <li>{@code TaskTrigger}: when a leadership is gained ({@code whileLeader}).
- *   <li>{@code CallTrigger}: when the application calls {@code runIfLeader} or {@code runJobIfLeader}.
+ *   <li>{@code CallTrigger}: when the application calls {@code runIfLeader} or {@code
+ *       runJobIfLeader}.
  *   <li>{@code TimetableTrigger}: when a job is due ({@code schedule}).
  * </ul>
  *
- * <p>To add a trigger, write a class like these three, and construct it in {@code LeaderWork}. Extend {@code Registered} to give the runs their own threads, and report their results to {@code Outcomes}. A trigger needs no code for hand-overs, interrupts or grace periods, unless it takes a hold to start runs during a hand-over.
+ * <p>To add a trigger, write a class like these three, and construct it in {@code LeaderWork}.
+ * Extend {@code Registered} to give the runs their own threads, and report their results to {@code
+ * Outcomes}. A trigger needs no code for hand-overs, interrupts or grace periods, unless it takes a
+ * hold to start runs during a hand-over.
  */
 package io.github.election4j.internal.work;

@@ -24,7 +24,10 @@ class PromiseLengthsTest {
     assertEquals(next * MILLISECOND, SETTINGS.shorterThan(refused * MILLISECOND));
   }
 
-  @ParameterizedTest(name = "With the default settings, a member requests a promise of {1} ms after a peer refuses {0} ms")
+  @ParameterizedTest(
+      name =
+          "With the default settings, a member requests a promise of {1} ms after a peer refuses"
+              + " {0} ms")
   @CsvSource({"2000,1000", "1100,1000", "1000,500"})
   void stepsBelowTheDefault(long refused, long next) {
     MachineSettings defaults = MachineSettings.of(Election.builder().settings());
@@ -34,7 +37,8 @@ class PromiseLengthsTest {
     assertEquals(FIXED.promiseNanos(), FIXED.minPromiseNanos());
   }
 
-  @ParameterizedTest(name = "For a promise of {0} ms, a member stores a length of {1} ms in its vote record")
+  @ParameterizedTest(
+      name = "For a promise of {0} ms, a member stores a length of {1} ms in its vote record")
   @CsvSource({"100,100", "150,150", "151,300", "350,600", "600,600", "1250,2000", "3000,3000"})
   void storesADoubledLength(long promise, long stored) {
     assertEquals(stored * MILLISECOND, SETTINGS.storedNanos(promise * MILLISECOND));

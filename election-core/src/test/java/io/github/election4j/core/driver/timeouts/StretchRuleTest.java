@@ -38,7 +38,10 @@ class StretchRuleTest {
     assertEquals(FIXED.promiseNanos(), new StretchRule(FIXED).promiseFor(delay * MILLISECOND));
   }
 
-  @ParameterizedTest(name = "With the default settings and a delay of {0} ms, the stretch rule chooses a promise of {1} ms")
+  @ParameterizedTest(
+      name =
+          "With the default settings and a delay of {0} ms, the stretch rule chooses a promise of"
+              + " {1} ms")
   @CsvSource({"0,1000", "340,1000", "350,1100", "600,1400", "900,1800", "60000,2000"})
   void stretchesTheDefaultInShortSteps(long delay, long promise) {
     StretchRule rule =
