@@ -88,6 +88,7 @@ spec:
             timeoutSeconds: 10
             failureThreshold: 1000000
           # A pod without a vote must be unready, or a rollout or a drain would stop one of the real voters. It needs no leader.
+          # Each probe starts a JVM, but the period stays short, so that a rollout or a drain soon notices such a pod.
           readinessProbe:
             exec:
               command: ["/bin/sh", "-c", "/opt/election/bin/election health --voter --timeout 5s --member $POD_NAME=127.0.0.1:7400"]
@@ -96,7 +97,7 @@ spec:
           livenessProbe:
             exec:
               command: ["/bin/sh", "-c", "/opt/election/bin/election health --timeout 10s --member $POD_NAME=127.0.0.1:7400"]
-            periodSeconds: 30
+            periodSeconds: 60
             timeoutSeconds: 20
           volumeMounts:
             - {name: state, mountPath: /var/lib/report}

@@ -55,6 +55,7 @@ spec:
             requests: {cpu: 500m}
             limits: {memory: 1Gi}
           # A rollout stops each pod before it starts the next, so this probe must not pass for a stalled replica.
+          # Each probe starts a JVM, but the period stays short, so that a rollout soon notices a pod that is no longer ready.
           readinessProbe:
             exec: {command: [/opt/election/bin/election, health, --ready, --timeout, 5s]}
             periodSeconds: 5
@@ -64,5 +65,5 @@ spec:
           livenessProbe:
             exec: {command: [/opt/election/bin/election, health, --timeout, 10s]}
             initialDelaySeconds: 30
-            periodSeconds: 30
+            periodSeconds: 60
             timeoutSeconds: 20

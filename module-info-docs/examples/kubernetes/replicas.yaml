@@ -66,12 +66,13 @@ spec:
           readinessProbe:
             exec: {command: [/opt/election/bin/election, health, --ready-or-stalled, --timeout, 5s]}
             initialDelaySeconds: 2
-            periodSeconds: 5
+            # Each probe starts a JVM. A longer period saves CPU, and only slows down a rollout.
+            periodSeconds: 10
             timeoutSeconds: 10
           # The timeouts are long, because there is no leader if this probe restarts most pods of an overloaded cluster,
           # and the kubelet delays each further restart by up to five minutes.
           livenessProbe:
             exec: {command: [/opt/election/bin/election, health, --timeout, 10s]}
             initialDelaySeconds: 30
-            periodSeconds: 30
+            periodSeconds: 60
             timeoutSeconds: 20
