@@ -1,5 +1,5 @@
 # Three persistent members of the command `election`, of which the leader runs /usr/local/bin/report.
-# See reference/kubernetes-details.md.
+# See examples/kubernetes/README.md.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: report}

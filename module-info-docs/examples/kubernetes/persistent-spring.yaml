@@ -1,4 +1,4 @@
-# Three persistent members in a Spring Boot service. See reference/kubernetes-details.md.
+# Three persistent members in a Spring Boot service. See examples/kubernetes/README.md.
 apiVersion: v1
 kind: Service
 metadata: {name: report}

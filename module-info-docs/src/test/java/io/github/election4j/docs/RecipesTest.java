@@ -132,16 +132,18 @@ class RecipesTest {
     }
     Path page = Path.of("reference/packaging.md");
     String printed = MarkdownBlock.find(page, "a leads").text();
-    for (String recipe : List.of("--output image", "strip --strip-all", "--output runtime")) {
-      assertEquals(printed, run(MarkdownBlock.find(page, recipe).text()), recipe);
+    assertEquals(printed, run(MarkdownBlock.find(page, "--output image").text()));
+    Path readme = example.resolve("README.md");
+    for (String recipe : List.of("strip --strip-all", "--output runtime")) {
+      assertEquals(printed, run(MarkdownBlock.find(readme, recipe).text()), recipe);
     }
     ModulesTest.jar(folder.resolve("lib/election-cli.jar"), "election-cli");
     ModulesTest.jar(folder.resolve("lib/udp.jar"), "module-info-docs/examples/transport-udp");
-    String withCommand = MarkdownBlock.find(page, "--output with-command").text();
+    String withCommand = MarkdownBlock.find(readme, "--output with-command").text();
     assertEquals(printed, run(PORT.matcher(withCommand).replaceAll(it -> ports.get(it.group()))));
     // Earlier releases of Java have no such cache. The recipe's last line checks its contents.
     if (Runtime.version().feature() >= 25) {
-      run(MarkdownBlock.find(page, "-XX:AOTCacheOutput").text());
+      run(MarkdownBlock.find(readme, "-XX:AOTCacheOutput").text());
     }
   }
 

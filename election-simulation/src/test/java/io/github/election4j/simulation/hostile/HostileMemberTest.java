@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * What those can do and cannot do who send whatever they like: the table of {@code
- * module-info-docs/reference/threat-model.md}. {@code -Dhostile.seed=N} runs one seed alone, {@code
+ * module-info-docs/internals/attacks.md}. {@code -Dhostile.seed=N} runs one seed alone, {@code
  * -Dhostile.runs} sets how many there are of each.
  */
 @DisplayName("An attacker that sends arbitrary messages")

@@ -60,7 +60,7 @@ class LimitsTest {
   @Test
   @DisplayName("The threat model lists every limit of the transport under the name of its counter")
   void everyLimitIsDocumented() throws Exception {
-    String page = Files.readString(Path.of("..", "module-info-docs", "reference/threat-model.md"));
+    String page = Files.readString(Path.of("..", "module-info-docs", "internals/attacks.md"));
     for (Limit limit : Limit.values()) {
       assertTrue(page.contains("`%s`".formatted(limit.counter())), limit.counter());
     }
