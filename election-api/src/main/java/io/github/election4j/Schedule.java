@@ -113,8 +113,9 @@ public final class Schedule {
    * keeps its own time zone can lose the tick in the hour that daylight saving time skips; with
    * Quartz, call {@code setTimeZone} with the argument's zone in each call.
    *
-   * <p>The function may add a duration to its argument, as {@code after.plusDays(3)} does. The
-   * ticks are then counted from the job's first registration. A schedule whose last tick has passed
+   * <p>The function may add a duration to its argument, as {@code after.plusDays(3)} does. Such
+   * ticks have no fixed times: they depend on when a leader first planned the job, and they shift
+   * after missed ticks. For fixed times, use {@link #every}. A schedule whose last tick has passed
    * is accepted with a line in the log, but a schedule that has had no tick since 1970 is refused.
    *
    * @param next returns the first tick after its argument, or null if there is none. It must return

@@ -12,9 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.function.Supplier;
 import org.springframework.aop.scope.ScopedProxyUtils;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.support.DefaultScheduledTaskObservationConvention;
@@ -22,7 +20,6 @@ import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Calls the method of a job with what Spring puts around a scheduled method: from the outside, the
@@ -36,13 +33,12 @@ final class JobRunner {
   private static final DefaultScheduledTaskObservationConvention CONVENTION =
       new DefaultScheduledTaskObservationConvention();
 
-  private final BeanFactory beans;
+  private final ListableBeanFactory beans;
   private final Election election;
   private final Optional<JobMeters> meters;
   private final ObservationRegistry observations;
 
-  /** Resolved at the first run, when the application's scheduler is known. */
-  private final Supplier<Optional<TaskDecorator>> decorator;
+  private volatile Optional<TaskDecorator> decorator = Optional.empty();
 
   JobRunner(ListableBeanFactory beans, Election election) {
     this.beans = beans;
@@ -52,7 +48,14 @@ final class JobRunner {
         beans
             .getBeanProvider(ObservationRegistry.class)
             .getIfUnique(() -> ObservationRegistry.NOOP);
-    decorator = SingletonSupplier.of(() -> SchedulerDecorator.find(beans));
+    findDecorator();
+  }
+
+  /**
+   * Must be called again when the context has started, because its scheduler is final only then.
+   */
+  void findDecorator() {
+    decorator = SchedulerDecorator.find(beans);
   }
 
   Election election() {
@@ -76,7 +79,7 @@ final class JobRunner {
   /** As with Spring's scheduler, a decorator does not see the exception of the task. */
   private void decorate(Callable<?> call) throws Exception {
     FutureTask<?> task = new FutureTask<>(call);
-    decorator.get().map(found -> found.decorate(task)).orElse(task).run();
+    decorator.map(found -> found.decorate(task)).orElse(task).run();
     if (task.state() == Future.State.FAILED) {
       ReflectionUtils.rethrowException(task.exceptionNow());
     }

@@ -24,6 +24,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
@@ -120,9 +121,7 @@ final class LeaderScheduledProcessor
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
-    if (started && found.containsKey(beanName) && isRebound(beanName)) {
-      found.getOrDefault(beanName, List.of()).forEach(this::refresh);
-    }
+
     find(
         bean instanceof FactoryBean ? BeanFactory.FACTORY_BEAN_PREFIX + beanName : beanName,
         AopProxyUtils.ultimateTargetClass(bean));
@@ -214,9 +213,15 @@ final class LeaderScheduledProcessor
   public void onApplicationEvent(ApplicationEvent event) {
     if (started && event.getClass().getName().equals(REFRESHED)) {
       all().stream()
-          .filter(jobs -> beans.containsBean(ScopedProxyUtils.getTargetBeanName(jobs.beanName)))
+          .filter(jobs -> isScoped(jobs.beanName) || isRebound(jobs.beanName))
           .forEach(this::refresh);
+    } else if (event instanceof ApplicationStartedEvent && runner.isDone()) {
+      runner.join().findDecorator();
     }
+  }
+
+  private boolean isScoped(String name) {
+    return beans.containsBean(ScopedProxyUtils.getTargetBeanName(name));
   }
 
   private void refresh(MethodJobs jobs) {

@@ -153,6 +153,11 @@ public record JobRecord(
     return mayRepeat() && lastOutcome.equals(Optional.of(Outcome.INTERRUPTED));
   }
 
+  /** Whether a description differs from this record's at most in its initial delay and window. */
+  public boolean hasTicksOf(String description) {
+    return schedule.startsWith(description.replaceFirst(", (after|at least once within) P.*", ""));
+  }
+
   public boolean hasFixedDelay() {
     return schedule.startsWith(FIXED_DELAY);
   }

@@ -82,7 +82,7 @@ public final class JobNames {
       throw refusal(name, "another job has that name; give each job a name of its own");
     }
     if (hasEnded) {
-      String detail = "will not run, because its schedule has no tick after " + now + ".";
+      String detail = "has no further tick, because its schedule has none after " + now + ".";
       log.accept(new JobEvent(JobEvent.Kind.SCHEDULE_ENDED, name, now, detail));
     }
     return job;

@@ -177,7 +177,10 @@ final class RunRecorder {
     Optional<JobRecord> record = store.find(run.name()).filter(known -> isRunning(known, run));
     if (record.isPresent()) {
       Plan plan = record.get().plan();
-      plan = outcome == Outcome.INTERRUPTED ? plan : plan.withOpen(Optional.empty(), 0);
+      // A run by hand has no tick, so it must not complete an open tick that waits for its
+      // repetition.
+      boolean staysOpen = outcome == Outcome.INTERRUPTED || run.cause() == Cause.CALL;
+      plan = staysOpen ? plan : plan.withOpen(Optional.empty(), 0);
       plan = delay.isEmpty() ? plan : plan.covering(now.wall(), delay.map(now.wall()::plus));
       Optional<Success> success =
           outcome == Outcome.SUCCEEDED

@@ -72,7 +72,7 @@ final class TickPlanner {
     job.ticks.planAfter(covered, now);
     Plan plan = record.plan().covering(covered, job.schedule.next(covered));
     boolean isSameSchedule = hasSameSchedule(job, record.plan());
-    boolean isUnchanged = isSameSchedule && job.description.startsWith(record.schedule());
+    boolean isUnchanged = isSameSchedule && record.hasTicksOf(job.description);
     if (record.nextTick().isPresent() && !isSameSchedule) {
       reportOtherSchedule(job, record, plan, now);
     }

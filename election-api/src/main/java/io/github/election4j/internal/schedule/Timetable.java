@@ -67,6 +67,9 @@ public final class Timetable {
      */
     void setStalled(boolean stalled);
 
+    /** The minimum time between two batches of ticks. */
+    long batchNanos();
+
     /** Lets the hand-over complete. No run is under way, and none starts in this leadership. */
     void release();
   }
@@ -90,16 +93,6 @@ public final class Timetable {
     recorder = new RunRecorder(store, replication, runner, this::find);
     unplanned = new UnplannedJobs(store, runner);
     infrequent = new InfrequentRuns(runner);
-  }
-
-  /**
-   * Returns the minimum time between two batches of ticks, which is 1 ms for every 500 jobs. If the
-   * ticks of 10,000 jobs are spread evenly, a message and a wake-up for each tick would double the
-   * leader's CPU time. With fewer than 500 jobs the result is 0, so the jobs also run in a test
-   * whose clock does not advance.
-   */
-  public static long batchNanos(int jobs) {
-    return Duration.ofMillis(jobs / 500).toNanos();
   }
 
   public void add(JobState job, Now now) {
@@ -265,7 +258,7 @@ public final class Timetable {
             job, now, () -> job.isTickWaiting = !tryBegin(job, leader, now) && job.hasTicks());
       }
       if (claims.size() > claimed) {
-        queue.pauseTicksUntil(now.nanos() + batchNanos(jobs.size()));
+        queue.pauseTicksUntil(now.nanos() + runner.batchNanos());
       }
       while (!claims.isEmpty()
           && leader

@@ -114,7 +114,7 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
 
   private void onRunEnded(StartedRun run, Outcome outcome) {
     Now now = host.now();
-    long slackNanos = run.cause() == StartedRun.Cause.TICK ? Timetable.batchNanos(names.size()) : 0;
+    long slackNanos = run.cause() == StartedRun.Cause.TICK ? host.batchNanos(names.size()) : 0;
     worker.submitWithin(
         slackNanos,
         () -> {
@@ -250,6 +250,11 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
             topic + ". " + RecordKeeper.CHECK_TRANSPORT + ".",
             records.lastFailure());
       }
+    }
+
+    @Override
+    public long batchNanos() {
+      return host.batchNanos(names.size());
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.schedule.Now;
 import io.github.election4j.wire.Envelope;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -34,6 +35,15 @@ public interface WorkHost {
   long nanoTime();
 
   Now now();
+
+  /**
+   * The minimum time between two batches of ticks, which is 1 ms for each 500 jobs. If the ticks of
+   * 10,000 jobs are spread evenly, a message and a wake-up for each would double the leader's CPU
+   * time.
+   */
+  default long batchNanos(int jobs) {
+    return Duration.ofMillis(jobs / 500).toNanos();
+  }
 
   /** No job runs a tick from before this time, even with {@code atLeastOnceWithin}. */
   default Instant earliestTick() {

@@ -104,6 +104,11 @@ class TimetableTest {
     }
 
     @Override
+    public long batchNanos() {
+      return states.size() * 2_000L;
+    }
+
+    @Override
     public void setStalled(boolean stalled) {
       warnings.add("stalled " + stalled);
     }

@@ -129,7 +129,7 @@ final class TickPromise {
     }
     boolean isWarned =
         isWithinWindow(job, tick)
-            ? history.wasReported(job, tick, Kind.GIVEN_UP) || wasRunByHandSince(job, tick)
+            ? history.wasReported(job, tick, Kind.GIVEN_UP)
             : history.wasReported(job, tick, Kind.UNFINISHED) || history.wasWarnedOf(job, tick);
     require(
         isWarned || excuses.allowSilentLoss(job, tick),
@@ -139,19 +139,6 @@ final class TickPromise {
 
   private boolean isWithinWindow(Job job, long tick) {
     return history.latestWallNanos() - tick < job.windowNanos();
-  }
-
-  /** A call with the job's name counts as a run of that job, so it completes an open tick. */
-  private boolean wasRunByHandSince(Job job, long tick) {
-    return history.runsOf(job).stream()
-        .anyMatch(
-            run ->
-                run.byHand
-                    && run.hasFinished()
-                    && run.process().latestWallOf(run.startedAt) + history.plan.skewNanos() >= tick
-                    && (history.wasReported(job, tick, Kind.UNFINISHED)
-                        || history.wasWarnedOf(job, tick)
-                        || !startsOf(job, tick).isEmpty()));
   }
 
   /** {@code tick} is the latest tick of a job that is idle here. */
@@ -164,7 +151,6 @@ final class TickPromise {
       require(
           starts.stream().anyMatch(JobThread::hasFinished)
               || history.wasReported(job, tick, Kind.GIVEN_UP)
-              || wasRunByHandSince(job, tick)
               || excuses.allowNoRepetition(starts.getLast()),
           history.describe(job, tick),
           "is not repeated");

@@ -309,7 +309,8 @@ public final class ManualElection implements Election {
   /**
    * Moves the clock forward, and starts the runs that are then due. It does not wait for those runs
    * to end; call {@link #awaitJobs} for that. The clock jumps, so if it passes several ticks of a
-   * job, only the latest tick runs.
+   * job, only the latest tick runs. A run that is under way ends before or after the jump, which
+   * matters for a fixed delay, so call {@link #awaitJobs} first if such a job has just started.
    *
    * @param time 0 to 100 years
    * @return this election
@@ -333,7 +334,7 @@ public final class ManualElection implements Election {
 
   /**
    * Waits until no scheduled job is running or about to start. {@link #jobs()} then has the
-   * outcomes of all runs.
+   * outcomes of all runs. A run that has outlasted its grace period is not waited for.
    *
    * @param timeout the longest wait, in real time
    * @throws TimeoutException if a job is still running after that time

@@ -77,6 +77,12 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
     return options.earliestTick;
   }
 
+  /** A pause between batches would never end while a manual clock stands still. */
+  @Override
+  public long batchNanos(int jobs) {
+    return options.clock.isPresent() ? 0 : WorkHost.super.batchNanos(jobs);
+  }
+
   /** Waits until the scheduler has no work and a condition holds. Returns false on a timeout. */
   boolean awaitIdle(BooleanSupplier condition, Duration timeout) throws InterruptedException {
     long leftNanos = TimeUnit.NANOSECONDS.convert(timeout);

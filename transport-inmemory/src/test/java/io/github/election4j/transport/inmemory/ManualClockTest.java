@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.JobStatus;
 import io.github.election4j.JobStatus.Outcome;
+import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledRun;
 import io.github.election4j.testkit.Await;
@@ -95,7 +96,7 @@ class ManualClockTest {
   @DisplayName("Jobs that are registered one after another all run while the clock stands still")
   void severalJobs() throws Exception {
     election.grant().advance(HOUR.multipliedBy(2));
-    for (int job = 1; job <= 3; job++) {
+    for (int job = 1; job <= 510; job++) {
       election.schedule("job" + job, REPEATABLE, this::record);
       election.awaitJobs(Await.TIMEOUT);
       assertEquals(job, starts.size());
@@ -124,6 +125,31 @@ class ManualClockTest {
     Instant tick = starts.take();
     election.lose();
     election.grant().awaitJobs(Await.TIMEOUT);
+    assertEquals(List.of(tick), List.copyOf(starts));
+  }
+
+  @Test
+  @DisplayName("A run by hand does not replace a repetition that waits for its initial delay")
+  void runByHandBesideOpenTick() throws Exception {
+    Schedule relative = Schedule.of(after -> after.plusDays(1), ZoneOffset.UTC);
+    Registration first =
+        election.schedule("report", relative.atLeastOnceWithin(HOUR), this::blockInFirstTerm);
+    election.grant().advance(Duration.ofHours(23));
+    Instant tick = starts.take();
+    election.lose();
+    first.close();
+
+    // Another window and an initial delay do not make it another schedule.
+    election.schedule(
+        "report",
+        relative.atLeastOnceWithin(HOUR.multipliedBy(8)).withInitialDelay(HOUR),
+        this::record);
+    election.grant().awaitJobs(Await.TIMEOUT);
+    assertTrue(election.runJobIfLeader("report", job -> {}));
+    election.awaitJobs(Await.TIMEOUT);
+    election.lose();
+    election.grant();
+    pass(HOUR);
     assertEquals(List.of(tick), List.copyOf(starts));
   }
 
