@@ -326,10 +326,12 @@ public final class RecordLeader {
           .filter(Peer::isFailing)
           .forEach(peer -> peer.state = PeerState.RESPONSIVE);
     }
-    Predicate<Peer> isFlushed =
-        peer -> peer.flush == Flush.CONFIRMED && peer.held >= urgentPosition;
-    return isMajority(voters(isFlushed), true)
-        || voters(peer -> peer.mayAnswer() && !isFlushed.test(peer)) == 0;
+    return isMajority(voters(Peer::isFlushed), true) || !awaitsFlush();
+  }
+
+  /** Whether a voter that may still answer has not confirmed the {@link #flush}. */
+  public boolean awaitsFlush() {
+    return voters(peer -> peer.mayAnswer() && !peer.isFlushed()) > 0;
   }
 
   public boolean hasLegacyVoter() {
@@ -391,6 +393,10 @@ public final class RecordLeader {
 
     boolean isUnread() {
       return answer.isEmpty() && !isLegacy();
+    }
+
+    boolean isFlushed() {
+      return flush == Flush.CONFIRMED && held >= urgentPosition;
     }
 
     boolean isFailing() {

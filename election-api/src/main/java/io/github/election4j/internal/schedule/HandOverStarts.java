@@ -33,6 +33,9 @@ final class HandOverStarts {
    */
   private static final long MAX_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
+  /** Short, because a voter that hangs delays each hand-over by this time. */
+  private static final long LAST_VOTERS_NANOS = Duration.ofMillis(30).toNanos();
+
   private final long beganNanos;
 
   /** When the remaining runs are interrupted. No run starts after this time. */
@@ -45,6 +48,9 @@ final class HandOverStarts {
 
   /** When the pause before a hand-over to a legacy member began, or empty if it has not begun. */
   private OptionalLong pauseNanos = OptionalLong.empty();
+
+  /** When a majority had confirmed the flush. */
+  private OptionalLong flushedNanos = OptionalLong.empty();
 
   HandOverStarts(Collection<StartedRun> running, long nowNanos, long interruptNanos) {
     awaited = new LinkedHashSet<>(running);
@@ -125,5 +131,14 @@ final class HandOverStarts {
     // With frequent ticks the margin shrinks, so that a hand-over is possible half of the time.
     long margin = Math.min(MARGIN_NANOS, untilNext / 4 + sinceLast / 4);
     return untilNext < margin ? untilNext : margin - sinceLast;
+  }
+
+  /**
+   * Returns how much longer to wait for the other voters after a majority has confirmed the flush.
+   * In a deployment, that majority may be leaving, and the successor may be the voter that lags.
+   */
+  long nanosLeftForLastVoters(Now now) {
+    flushedNanos = OptionalLong.of(flushedNanos.orElse(now.nanos()));
+    return LAST_VOTERS_NANOS - (now.nanos() - flushedNanos.getAsLong());
   }
 }

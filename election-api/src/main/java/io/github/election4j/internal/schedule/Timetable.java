@@ -551,6 +551,10 @@ public final class Timetable {
       }
       // Without the flush, the successor would treat the last runs as unfinished.
       if (flush(leader)) {
+        long leftNanos = leader.awaitsFlush() ? ending.nanosLeftForLastVoters(now) : 0;
+        if (leftNanos > 0) {
+          return leftNanos;
+        }
         release(now);
       }
       return MAX_WAIT_NANOS;

@@ -358,4 +358,17 @@ class ReplicationTest {
     settle();
     assertTrue(a.flush());
   }
+
+  @Test
+  @DisplayName(
+      "After a majority has confirmed the flush, the leader still awaits the voter that lags")
+  void awaitsLastVoter() {
+    RecordLeader a = lead("a");
+    assertFalse(a.flush());
+    List<RecordCall> calls = poll();
+    deliver(calls.getFirst());
+    assertTrue(a.flush() && a.awaitsFlush());
+    deliver(calls.getLast());
+    assertFalse(a.awaitsFlush());
+  }
 }
