@@ -266,8 +266,8 @@ final class Excuses {
         || apply(Excuse.LEADER_LACKS_JOB, job, tick, isCoveredByOtherSchedule(job, tick))) {
       return true;
     }
-    if (job.windowNanos() > history.wallNanos() + history.plan.skewNanos() - tick
-        && !hadOtherSchedule(job)) {
+    // After the clock was set back, a recent tick can lie before the window of the registration.
+    if (job.windowNanos() > history.latestWallNanos() - tick && !hadOtherSchedule(job)) {
       return false;
     }
     boolean wasForgotten = false;
