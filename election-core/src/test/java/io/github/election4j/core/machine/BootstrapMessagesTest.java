@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The warning for founders that were given different member lists")
+@DisplayName("The warning that initial members were given different member lists")
 class BootstrapMessagesTest {
 
   private static final Configuration ONE = bootstrap("a", "b", "c");
@@ -27,8 +27,8 @@ class BootstrapMessagesTest {
 
   @Test
   @DisplayName(
-      "If no cluster exists yet, the warning about different member lists advises giving"
-          + " all founders the same list")
+      "If no cluster exists yet, the warning about different member lists advises giving all"
+          + " initial members the same list")
   void founders() {
     assertSays(ONE, OTHER, "member 'c': voter at c here, absent there");
     assertSays(ONE, OTHER, "Give all initial members the same list.");

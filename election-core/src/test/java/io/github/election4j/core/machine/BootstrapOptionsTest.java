@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Whether a founder's options would let a minority bootstrap a second cluster")
+@DisplayName("The check for bootstrap options that would let a minority form a second cluster")
 class BootstrapOptionsTest {
 
   private static final String IDS = "abcdef";
@@ -47,8 +47,8 @@ class BootstrapOptionsTest {
 
   @Test
   @DisplayName(
-      "A founder's options do not let a minority bootstrap a cluster while the voters are"
-          + " the founders, regardless of observers")
+      "The initial member list does not allow a minority to form a second cluster while the"
+          + " set of voters is unchanged")
   void unchanged() {
     for (String founders : List.of("a", "ab", "abc", "abcd", "abcde")) {
       assertFalse(allows(founders, founders), founders);
@@ -58,8 +58,8 @@ class BootstrapOptionsTest {
 
   @Test
   @DisplayName(
-      "A founder's options let a minority bootstrap a cluster once a quorum of the founders"
-          + " is no longer a majority of the voters")
+      "The initial member list allows a minority to form a second cluster once a quorum of the"
+          + " list is not a majority of the current voters")
   void grown() {
     assertTrue(allows("a", "ab"));
     assertTrue(allows("a", "abc"));
@@ -70,8 +70,8 @@ class BootstrapOptionsTest {
 
   @Test
   @DisplayName(
-      "A founder's options let a minority bootstrap a cluster if a founder that no longer"
-          + " votes can complete a quorum")
+      "The initial member list allows a minority to form a second cluster if a former voter on"
+          + " the list can complete a quorum")
   void replaced() {
     assertTrue(allows("abc", "acd"));
     assertTrue(allows("abc", "aBcd"));
@@ -81,8 +81,8 @@ class BootstrapOptionsTest {
 
   @Test
   @DisplayName(
-      "A minority can bootstrap a cluster if another founder has moved, but not if this"
-          + " founder has moved or an address is only respelled")
+      "The initial member list allows a minority to form a second cluster if a peer on the"
+          + " list has moved to another address")
   void moved() {
     assertTrue(listed("abc").allowMinorityBootstrap(at("a", "elsewhere")));
     assertFalse(listed("abc").allowMinorityBootstrap(at("elsewhere", "b")));
@@ -97,8 +97,8 @@ class BootstrapOptionsTest {
 
   @Test
   @DisplayName(
-      "A founder's options do not let a minority bootstrap a cluster if the founder is"
-          + " listed as an observer, or has no cluster")
+      "A member that is configured as an observer, or belongs to no cluster, is not considered"
+          + " able to form a second cluster")
   void takesNoPart() {
     assertFalse(allows("Ab", "abcde"));
     assertFalse(allows("a", ""));
@@ -106,8 +106,8 @@ class BootstrapOptionsTest {
 
   @Test
   @DisplayName(
-      "For all lists, a minority can bootstrap exactly when some quorum of founders,"
-          + " including this founder, is not a majority of the voters")
+      "allowMinorityBootstrap() agrees with a brute-force check of all quorums, for every"
+          + " combination of initial and current voters")
   void allQuorums() {
     List<String> subsets = IntStream.range(1, 1 << IDS.length()).mapToObj(this::subset).toList();
     List<Set<String>> withA =
@@ -140,8 +140,8 @@ class BootstrapOptionsTest {
 
   @Test
   @DisplayName(
-      "Discovery lets a minority bootstrap a cluster if it expects fewer members than a"
-          + " majority of the current voters")
+      "Member discovery allows a minority to form a second cluster if the expected member"
+          + " count is below a majority of the voters")
   void discovered() {
     BootstrapOptions three = new BootstrapOptions.Discovered(3);
     assertFalse(three.allowMinorityBootstrap(Configuration.NONE));
@@ -152,8 +152,8 @@ class BootstrapOptionsTest {
 
   @Test
   @DisplayName(
-      "If a cluster lacks exactly one of its founders, a founder assumes that a replacement"
-          + " may be in progress")
+      "mayBeReplacingFounder() returns true only if the current voters are the initial members"
+          + " with exactly one missing")
   void replacing() {
     assertTrue(listed("abc").mayBeReplacingFounder(of("ab")));
     assertTrue(listed("abc").mayBeReplacingFounder(of("abC")));

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 class CandidacyTest {
 
   @Test
-  @DisplayName("Raft 5.2: a follower that gets no heartbeat for an election timeout campaigns")
+  @DisplayName(
+      "Raft 5.2: a follower starts a pre-vote if it receives no heartbeat for an election timeout")
   void silenceStartsACampaign() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -41,8 +42,8 @@ class CandidacyTest {
 
   @Test
   @DisplayName(
-      "Raft 5.2: a candidate writes its vote for itself, and requests the votes of all"
-          + " other members in the same step")
+      "Raft 5.2: a candidate persists its vote for itself and requests the votes of all other"
+          + " members in the same step")
   void votesForItselfFirst() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
 
@@ -87,8 +88,7 @@ class CandidacyTest {
 
   @Test
   @DisplayName(
-      "The RoleChanged event of a new leader lists the votes that elected it, and no other"
-          + " RoleChanged event lists votes")
+      "The RoleChanged event lists the votes received only when the member becomes the leader")
   void saysWhoseVotes() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c", "d", "e");
     a.grantVote("e", 0);
@@ -106,7 +106,7 @@ class CandidacyTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 3: a candidate counts no vote from an observer or a non-member")
+      "Design, section 3 rule 3: a candidate does not count votes from observers or non-members")
   void countedFromVotersOnly() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c", "o:observer");
     PeerRequest.VoteRequest request = a.lastCall("b", PeerRequest.VoteRequest.class);
@@ -118,7 +118,7 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Design, section 3 rule 3: a candidate counts no vote from an earlier term")
+  @DisplayName("Design, section 3 rule 3: a candidate does not count a vote from an earlier term")
   void countedOfThisTermOnly() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     PeerRequest.VoteRequest old = a.lastCall("b", PeerRequest.VoteRequest.class);
@@ -132,7 +132,9 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: a candidate follows a leader whose term is not below its own")
+  @DisplayName(
+      "Raft 5.2: a candidate becomes a follower when it receives a heartbeat with the same or"
+          + " a higher term")
   void recognizesLeader() {
     MachineDriver sameTerm = MachineDriver.campaigning("a", "b", "c");
     MachineDriver newerTerm = MachineDriver.campaigning("a", "b", "c");
@@ -158,7 +160,9 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: a voter that has refused is asked again, and its vote then counts")
+  @DisplayName(
+      "Raft 5.2: a candidate repeats its vote request to a voter that was unavailable, and"
+          + " counts the vote if it is then granted")
   void refusalIsNotForEver() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.refuseVote("b", Verdict.UNAVAILABLE);
@@ -242,7 +246,8 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("The timeout of a vote request is as long as an election timeout")
+  @DisplayName(
+      "The RPC timeout of a vote request lies between the minimum and the maximum election timeout")
   void patience() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
 
@@ -260,7 +265,8 @@ class CandidacyTest {
 
   @Test
   @DisplayName(
-      "An observer that gets no heartbeat for a long time forgets its leader and polls the members")
+      "An observer that receives no heartbeat for a long time clears its current leader and"
+          + " polls the members")
   void observerForgets() {
     MachineDriver o = MachineDriver.following(1, "o:observer", "a", "b");
     assertTrue(o.view().leader().isPresent());

@@ -91,7 +91,9 @@ class CaretakerTest {
   // ---- campaigning
 
   @Test
-  @DisplayName("An ineligible replica campaigns only while the cluster needs a caretaker")
+  @DisplayName(
+      "A replica that is ineligible to lead campaigns only while the cluster needs a temporary"
+          + " leader to change the membership")
   void campaignsOnlyIfWanted() {
     MachineDriver a = eligible(replica("a", "b", "c"), false).propose().pass(10 * MAX_ELECTION);
     assertEquals(Role.FOLLOWER, a.role());
@@ -105,7 +107,9 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A persistent member ignores the request to become a caretaker")
+  @DisplayName(
+      "An ineligible persistent member does not campaign, even when it receives the"
+          + " CaretakerWanted input")
   void onlyReplicasAreCaretakers() {
     MachineDriver a = wanted(eligible(MachineDriver.of("a", "b", "c"), false), true);
     assertEquals(Role.FOLLOWER, a.pass(10 * MAX_ELECTION).role());
@@ -114,7 +118,8 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "A replica that becomes ineligible abandons a pre-vote, but can still win as a candidate")
+      "A replica that becomes ineligible to lead abandons a pre-vote, but can still win an"
+          + " election that has already started")
   void candidateGoesOn() {
     MachineDriver a = replica("a", "b").propose().untilPreCandidate();
     assertEquals(Role.FOLLOWER, eligible(a, false).role());
@@ -129,7 +134,9 @@ class CaretakerTest {
   // ---- leading
 
   @Test
-  @DisplayName("A caretaker keeps leading while a quorum replies, and never has a valid lease")
+  @DisplayName(
+      "An ineligible replica that was elected leader keeps its role while a quorum replies,"
+          + " but never holds a valid lease")
   void hasNoLease() {
     MachineDriver a = keepLeading(wanted(caretaker("a", "b", "c"), false));
     assertEquals(Role.LEADER, a.role());
@@ -141,7 +148,9 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A caretaker neither changes members nor hands over before the founders are bound")
+  @DisplayName(
+      "An ineligible leader neither changes the membership nor hands over until all initial"
+          + " members have stored its member list")
   void waitsForTheFounders() {
     MachineDriver a = elected("a", "b", "c");
     a.acknowledge("b");
@@ -156,8 +165,8 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "A caretaker that was an active leader before reports NO_SUCCESSOR when it resigns"
-          + " without a successor")
+      "An ineligible leader that is no longer active reports NO_SUCCESSOR if it resigns and no"
+          + " member can take over")
   void resignsWithoutSuccessor() {
     MachineDriver a = leftWithoutSuccessor();
     a.step(RESIGN);
@@ -172,8 +181,8 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "A caretaker that was an active leader before refuses a hand-over to a requested"
-          + " successor, because it is no longer active")
+      "An ineligible leader that is no longer active refuses a request to hand over to a"
+          + " specific member")
   void refusesNamedSuccessor() {
     MachineDriver a = leftWithoutSuccessor();
     a.step(new Input.ResignRequested(Optional.of("b")));
@@ -186,7 +195,8 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "A caretaker does not change the members until the promises to other leaders have expired")
+      "An ineligible leader does not change the membership until the lease promises to earlier"
+          + " leaders have expired")
   void waitsForPromises() {
     MachineDriver a = wanted(eligible(replica("a", "b"), false), true).propose();
     a.untilPreCandidate().grantPreVote("b");
@@ -202,7 +212,7 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "A caretaker promotes an observer to a voter, and hands over to that voter on request")
+      "An ineligible leader can promote an observer to a voter and then hand over to that voter")
   void promotesAndHandsOver() {
     MachineDriver a = caretaker("a", "b:observer");
     assertFalse(leading(a).canHandOver());
@@ -223,7 +233,8 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "A caretaker changes the members while its tasks end, and sends its release to a new voter")
+      "An ineligible leader can promote an observer while waiting for its tasks to finish, and"
+          + " then hand over to the new voter")
   void changesMembersWhileTasksEnd() {
     MachineDriver a = eligible(active("a", "b", "c:observer"), false);
     a.step(RESIGN);
@@ -266,7 +277,8 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A caretaker without a successor steps down when it is asked to resign")
+  @DisplayName(
+      "An ineligible leader steps down when it is asked to resign, even if no member can take over")
   void resignsWithoutASuccessor() {
     MachineDriver a = caretaker("a", "b:observer");
     a.step(RESIGN);
@@ -277,7 +289,9 @@ class CaretakerTest {
   // ---- a leader that was active
 
   @Test
-  @DisplayName("An active replica that becomes ineligible stays active until it is asked to resign")
+  @DisplayName(
+      "An active leader of a replica cluster that becomes ineligible stays active until it is"
+          + " asked to resign")
   void staysActiveUntilAsked() {
     MachineDriver a = keepLeading(eligible(active("a", "b", "c"), false));
     assertTrue(a.isActive());
@@ -292,8 +306,8 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "An ineligible leader that has no successor when its tasks end stays as a caretaker,"
-          + " and promotes an observer to succeed it")
+      "An ineligible leader that finds no successor during a hand-over keeps its role, so that"
+          + " it can promote an observer to take over")
   void becomesACaretaker() {
     MachineDriver a = leftWithoutSuccessor();
     assertEquals(List.of(), a.asked(TimeoutNow.class));
@@ -311,7 +325,8 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "An eligible replica that resigns steps down if it has no successor when its tasks end")
+      "An eligible replica that resigns as leader steps down after its tasks have finished,"
+          + " even if no member can take over")
   void eligibleLeaderIsNoCaretaker() {
     MachineDriver a = active("a", "b:observer");
     a.step(RESIGN);
@@ -323,8 +338,8 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "If all successors refuse as ineligible, the caretaker keeps leading, and"
-          + " asks a successor again once that successor is eligible")
+      "An ineligible leader keeps its role if all successors refuse as ineligible, and can"
+          + " hand over once a successor is eligible")
   void successorsAreIneligible() {
     MachineDriver a = caretaker("a", "b", "c");
     a.step(RESIGN);
@@ -343,7 +358,9 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A caretaker steps down if a successor that did not reply may have used the release")
+  @DisplayName(
+      "An ineligible leader steps down if a TimeoutNow request goes unanswered, because the"
+          + " successor may have received it")
   void successorMayCampaign() {
     MachineDriver a = caretaker("a", "b", "c");
     a.step(RESIGN);
@@ -356,7 +373,8 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "A caretaker steps down if its successor refuses for a reason other than ineligibility")
+      "An ineligible leader steps down if its successor refuses to take over for a reason"
+          + " other than ineligibility")
   void successorIsUnavailable() {
     MachineDriver a = caretaker("a", "b");
     a.step(RESIGN);
@@ -368,7 +386,9 @@ class CaretakerTest {
   // ---- eligible again
 
   @Test
-  @DisplayName("A caretaker that becomes eligible is active at once, in the same term")
+  @DisplayName(
+      "A leader that was elected while ineligible becomes active in the same term as soon as"
+          + " it becomes eligible")
   void becomesActive() {
     MachineDriver a = caretaker("a", "b", "c");
     long term = a.term();
@@ -380,7 +400,8 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "A caretaker that becomes eligible during a hand-over finishes it, and is never active")
+      "An ineligible leader that becomes eligible during a hand-over completes the hand-over"
+          + " without becoming active")
   void finishesItsHandOver() {
     MachineDriver a = caretaker("a", "b");
     a.step(RESIGN);
@@ -391,8 +412,8 @@ class CaretakerTest {
 
   @Test
   @DisplayName(
-      "A caretaker that has given up its lease steps down when it becomes"
-          + " eligible, and is active only in a later term")
+      "An ineligible leader that has given up its lease steps down on becoming eligible, and"
+          + " must win a new term to become active")
   void needsANewTerm() {
     MachineDriver a = leftWithoutSuccessor();
     long term = a.term();

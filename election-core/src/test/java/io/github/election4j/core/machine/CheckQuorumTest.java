@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class CheckQuorumTest {
 
   @Test
-  @DisplayName("Thesis 6.2: a leader without replies from a quorum steps down when its lease ends")
+  @DisplayName(
+      "Thesis 6.2: a leader steps down when its lease expires without replies from a quorum")
   void stepsDown() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 

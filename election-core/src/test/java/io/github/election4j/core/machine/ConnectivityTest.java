@@ -49,8 +49,8 @@ class ConnectivityTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "With any combination of cut links, three new nodes elect a leader within three"
-          + " election timeouts if and only if a quorum is connected")
+      "However the links between three new nodes are cut, the nodes elect a leader in time if"
+          + " and only if a quorum is connected")
   void fromTheStart() {
     int graphsWithLeader = 0;
     for (int graph = 0; graph < GRAPHS; graph++) {
@@ -68,8 +68,8 @@ class ConnectivityTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "When any combination of links is cut, a leader that still reaches a quorum keeps"
-          + " leading; otherwise a connected quorum elects a new leader")
+      "However the links are cut, a leader that still reaches a quorum keeps leading, and"
+          + " otherwise a connected quorum replaces it")
   void fromALeader() {
     for (int graph = 0; graph < GRAPHS; graph++) {
       for (String leader : IDS) {

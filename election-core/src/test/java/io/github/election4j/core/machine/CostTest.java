@@ -75,8 +75,8 @@ class CostTest {
 
   @Test
   @DisplayName(
-      "A failover among three voters takes one round of pre-votes, one round of votes, and"
-          + " two disk writes per survivor")
+      "A failover among three voters needs one round of pre-votes, one round of votes, and two"
+          + " disk writes per surviving voter")
   void afterAKill() {
     bootstrap();
     assertEquals(
@@ -94,8 +94,8 @@ class CostTest {
 
   @Test
   @DisplayName(
-      "A hand-over takes one TimeoutNow, one round of votes, one round of heartbeats and"
-          + " two disk writes per voter, but no pre-vote")
+      "A hand-over needs one TimeoutNow, one round of votes, one round of heartbeats and two"
+          + " disk writes per voter, but no pre-vote")
   void handOver() {
     bootstrap();
     assertEquals(

@@ -35,8 +35,8 @@ class DuplicateProcessTest {
 
   @Test
   @DisplayName(
-      "A member's later incarnation is refused while its earlier incarnation sends"
-          + " heartbeats, and a warning contains both addresses")
+      "A follower refuses a second process with the leader's id while the first still sends"
+          + " heartbeats, and logs both addresses")
   void laterStartOfALivingLeader() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     a.heartbeat("b", 1);
@@ -82,7 +82,7 @@ class DuplicateProcessTest {
 
   @Test
   @DisplayName(
-      "A process on a copied state directory fails when a quorum has reported it as a"
+      "A process started on a copied state directory fails once a quorum has reported it as a"
           + " duplicate for longer than a restart takes")
   void copyEnds() {
     MachineDriver copy = MachineDriver.restarted(1, Optional.empty(), "a", "b", "c");
@@ -96,7 +96,8 @@ class DuplicateProcessTest {
 
   @Test
   @DisplayName(
-      "A process does not fail if only one peer reports it as a copy, or several do so briefly")
+      "A process does not fail if only one peer reports it as a duplicate, or if several peers"
+          + " do so only briefly")
   void notByOne() {
     MachineDriver byOne = MachineDriver.restarted(1, Optional.empty(), "a", "b", "c");
     tellFor(byOne, 9 * MachineDriver.MAX_ELECTION, "b");
@@ -129,8 +130,8 @@ class DuplicateProcessTest {
 
   @Test
   @DisplayName(
-      "A copy of a follower fails if the leader reports it as a duplicate and a quorum"
-          + " follows that leader")
+      "A second process with a follower's id fails if the leader reports it as a duplicate and"
+          + " a quorum follows that leader")
   void copyOfFollowerEnds() {
     MachineDriver copy = MachineDriver.restarted(1, Optional.empty(), "a", "b", "c");
     tellFor(copy, 5 * MachineDriver.MAX_ELECTION, member -> member.equals("b"), "b", "c");
@@ -143,8 +144,8 @@ class DuplicateProcessTest {
 
   @Test
   @DisplayName(
-      "A refused request from a member's later incarnation does not cause its earlier"
-          + " incarnation to be refused as stale")
+      "After refusing a request from a newer incarnation of a member, a voter still accepts"
+          + " requests from the older incarnation")
   void askedInVain() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b", "c");
     a.heartbeat("b", 1);

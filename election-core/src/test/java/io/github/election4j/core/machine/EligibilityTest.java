@@ -31,7 +31,9 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("A member that is not eligible votes, and campaigns only when it is eligible again")
+  @DisplayName(
+      "A member that is ineligible to lead still votes, but does not campaign until it is"
+          + " eligible again")
   void votesButDoesNotCampaign() {
     MachineDriver a = eligible(MachineDriver.of("a", "b", "c"), false).pass(10 * MAX_ELECTION);
     assertEquals(Role.FOLLOWER, a.role());
@@ -55,7 +57,9 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("On becoming ineligible, a candidate gives up and a leader hands over")
+  @DisplayName(
+      "A candidate that becomes ineligible returns to being a follower, and a leader that"
+          + " becomes ineligible hands over")
   void stopsLeading() {
     assertEquals(Role.FOLLOWER, eligible(MachineDriver.campaigning("a", "b", "c"), false).role());
 
@@ -66,7 +70,9 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("A hand-over skips a preferred member that is not eligible")
+  @DisplayName(
+      "A leader does not hand over to an ineligible member, even if that member has the"
+          + " highest priority")
   void handOverPassesItBy() {
     MachineDriver a = MachineDriver.confirmed("a", "b:5", "c").pass(HEARTBEAT);
     a.decline("b");
@@ -79,8 +85,8 @@ class EligibilityTest {
 
   @Test
   @DisplayName(
-      "A leader hands over to a preferred member only after that member has been eligible"
-          + " for the whole yieldAfter time")
+      "A leader hands over to a higher-priority member only after that member has been"
+          + " eligible for the whole yieldAfter period")
   void yieldWaitsForEligibility() {
     MachineDriver a =
         MachineDriver.of(
@@ -100,7 +106,9 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("An ineligible leader without a successor lets its tasks end before it steps down")
+  @DisplayName(
+      "A sole voter that becomes ineligible to lead waits for its tasks to finish before it"
+          + " steps down")
   void graceWithoutSuccessor() {
     MachineDriver a = MachineDriver.of("a").pass(3 * MAX_ELECTION);
     assertTrue(a.isActive());

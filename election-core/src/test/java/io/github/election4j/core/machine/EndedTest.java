@@ -39,7 +39,7 @@ class EndedTest {
   }
 
   @Test
-  @DisplayName("A member fails if its disk fails, and reports the reason")
+  @DisplayName("A leader whose disk fails enters the FAILED role and reports the reason")
   void disk() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(new Input.Failed("the disk is full"));
@@ -50,8 +50,8 @@ class EndedTest {
 
   @Test
   @DisplayName(
-      "A member that fails in the middle of a step still publishes that step's events, but"
-          + " sends no request")
+      "A member that fails while processing an input still publishes the resulting events, but"
+          + " does not send any requests")
   void faultInStep() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.standStill(10_000);
@@ -71,7 +71,8 @@ class EndedTest {
 
   @Test
   @DisplayName(
-      "A member that fails on a broken invariant refuses the request that it was processing")
+      "A member that fails because of a violated invariant refuses the request that it was"
+          + " processing")
   void brokenInvariant() {
     MachineDriver asking = MachineDriver.of("b", "a", "c").untilPreCandidate();
     PreVoteRequest request = asking.lastCall("a", PreVoteRequest.class);
@@ -98,7 +99,7 @@ class EndedTest {
 
   @Test
   @DisplayName(
-      "The state machine's settings contain the configured yield delay and heartbeat interval")
+      "MachineSettings.of() preserves the configured yieldAfter period and heartbeat interval")
   void settings() {
     MachineSettings settings =
         MachineSettings.of(ElectionSettings.DEFAULTS, Duration.ofNanos(7), Duration.ZERO);

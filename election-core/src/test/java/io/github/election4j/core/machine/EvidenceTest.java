@@ -21,7 +21,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: evidence that the leader has ended starts a pre-vote before the timeout")
+      "Design, section 6: a follower that suspects a leader crash starts a pre-vote without"
+          + " waiting for its election timeout")
   void startsAtOnce() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -34,8 +35,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: after evidence that the leader has ended, a follower of lower"
-          + " rank waits a few round trips before it campaigns")
+      "Design, section 6: a lower-ranked follower that suspects a leader crash waits a few"
+          + " round trips before it starts a pre-vote")
   void higherRankGoesFirst() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -48,8 +49,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: evidence that the leader has ended does not make a witness or an"
-          + " observer start a pre-vote")
+      "Design, section 6: an observer or a voter with priority 0 does not start a pre-vote"
+          + " when it suspects a leader crash")
   void witnessDoesNot() {
     MachineDriver w = MachineDriver.following(1, "w:0", "a", "b");
     MachineDriver o = MachineDriver.following(1, "o:observer", "a", "b");
@@ -63,8 +64,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a voter grants a pre-vote before its timeout only if it has its"
-          + " own evidence that the leader has ended")
+      "Design, section 6: a follower grants a pre-vote before its election timeout only if it"
+          + " suspects a leader crash itself")
   void ownEvidenceGrants() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -96,7 +97,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a leader stays active despite evidence that its followers have ended")
+      "Design, section 6: a leader stays active when the transport reports that its followers"
+          + " may have crashed")
   void leaderIgnoresEvidence() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 
@@ -109,7 +111,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: evidence that a node other than the leader has ended starts no pre-vote")
+      "Design, section 6: a follower does not start a pre-vote when it suspects that a node"
+          + " other than the leader has crashed")
   void evidenceAboutOthers() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -122,7 +125,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a later heartbeat refutes the evidence that the leader has ended")
+      "Design, section 6: a follower stops suspecting a leader crash when it receives another"
+          + " heartbeat from the leader")
   void heartbeatRefutes() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.step(new Input.PeerSuspected("a"));
@@ -136,8 +140,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a new leader waits for the promises to the old leader to expire,"
-          + " despite evidence that the old leader has ended")
+      "Design, section 6: a new leader waits for the old leader's lease to expire, even if it"
+          + " suspects that the old leader has crashed")
   void leaseIsUntouched() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
     long promisedUntil = c.nowNanos() + MachineDriver.PROMISE * MachineDriver.MILLISECOND;
@@ -154,8 +158,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a leader that has just resigned starts no pre-vote on evidence"
-          + " that a peer has ended")
+      "Design, section 6: a leader that has just resigned does not start a pre-vote when it"
+          + " suspects that a peer has crashed")
   void notWhileBackingOff() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
     a.step(new Input.TasksOverran(1));

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 5 rule 12. {@code EmptyStartRun} has the same cases with random faults. */
-@DisplayName("A bootstrap when a cluster may already exist")
+@DisplayName("Bootstrapping when a cluster may already exist")
 class ExistingClusterTest {
 
   private static final Hints LED_BY_X =
@@ -62,8 +62,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "A founder abandons its bootstrap as soon as an existing cluster refuses its identity"
-          + " or its membership")
+      "An initial member abandons its bootstrap as soon as an existing cluster replies with"
+          + " WRONG_IDENTITY or NOT_A_MEMBER")
   void refusedFounder() {
     for (Verdict verdict : List.of(Verdict.WRONG_IDENTITY, Verdict.NOT_A_MEMBER)) {
       MachineDriver b = founder("b", "a", "c");
@@ -80,8 +80,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "A sole founder waits long enough to be contacted by an existing leader whose"
-          + " timeouts are stretched to the maximum")
+      "A sole initial member delays its bootstrap long enough for an existing leader with the"
+          + " longest timeouts to contact it")
   void loneFounderWaitsForTheCeiling() {
     List<Member> alone = membersOf("a");
     MachineSettings stretching = SETTINGS.stretchingUpTo(2_000 * MILLISECOND);
@@ -94,7 +94,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "A joining member waits as long as a founder before it helps to elect a first leader")
+      "A joining member waits as long as an initial member before it helps to elect the"
+          + " cluster's first leader")
   void joinerWaits() {
     MachineDriver b = new MachineDriver(membersOf("b"), Configuration.NONE, SETTINGS, NO_RECORD);
     Configuration list = Configurations.bootstrap(membersOf("a", "b", "c"));
@@ -106,8 +107,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "A vote request from an existing cluster ends a founder's bootstrap, and does not"
-          + " count as agreement with the founder's list")
+      "An initial member abandons its bootstrap and adopts the configuration of an existing"
+          + " cluster that sends it a vote request")
   void askedForAVote() {
     MachineDriver a = founder("a", "b", "c");
     a.request(new PreVoteRequest(a.header("b", 0), 1, a.configuration()));
@@ -121,8 +122,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "A pause of a founder's process does not count towards the time that the founder"
-          + " waits for an existing cluster to contact it")
+      "A process pause does not count towards the time that an initial member waits for an"
+          + " existing cluster to contact it")
   void pausedFounder() {
     MachineDriver a = founder("a").pass(200).standStill(10_000);
 
@@ -132,8 +133,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "A founder that has dropped its member list because a cluster exists refuses that"
-          + " list even after a restart")
+      "An initial member that abandoned its bootstrap because a cluster exists refuses the"
+          + " initial member list even after a restart")
   void yieldedAndRestarted() {
     MachineDriver b = founder("b", "a", "c");
     Configuration list = b.configuration();
@@ -147,7 +148,9 @@ class ExistingClusterTest {
   // ---- members of the cluster
 
   @Test
-  @DisplayName("The leader sends the configuration at once to a peer that does not have it")
+  @DisplayName(
+      "A leader immediately sends its configuration to a peer that refuses a heartbeat for"
+          + " lack of that configuration")
   void answeredByAnEmptyMember() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c").pass(MachineDriver.HEARTBEAT);
     Heartbeat plain = a.lastCall("b", Heartbeat.class);
@@ -208,8 +211,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "A founder holds a discovered list only while all discovered members outside the list"
-          + " have replied that they have no list")
+      "A member bootstraps with a discovered member list only while all other discovered"
+          + " members report that they have no list")
   void asksTheOthers() {
     MachineDriver a = discovering();
     answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
@@ -226,8 +229,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "A founder abandons its bootstrap when it discovers a member that has a cluster, even"
-          + " if that member disappears later")
+      "An initial member abandons its bootstrap on discovering a member of an existing"
+          + " cluster, even if that member later disappears")
   void otherHasACluster() {
     MachineDriver a = discovering();
 
@@ -239,7 +242,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "A founder waits indefinitely for a silent discovered member, and warns about that member")
+      "An initial member postpones its bootstrap indefinitely, with a warning, while a"
+          + " discovered member does not reply")
   void otherIsSilent() {
     MachineDriver a = discovering();
     answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
@@ -253,8 +257,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "A discovered member's reply that it has no member list is valid for only a few"
-          + " lookups, and not after the founder restarts")
+      "A discovered member's reply that it has no member list expires after a few lookups, or"
+          + " when the receiver restarts")
   void consentAges() {
     MachineDriver a = lookUp(discovering(), "x");
     answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
@@ -268,8 +272,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "A founder waits for a member running preview 1 to 3 that has voted but has no member"
-          + " list, and does not mistake it for a cluster")
+      "An initial member does not mistake a peer on preview releases 1 to 3 that has voted,"
+          + " but has no member list, for a cluster")
   void earlierReleaseWithoutAList() {
     MachineDriver a = lookUp(discovering(), "x");
 

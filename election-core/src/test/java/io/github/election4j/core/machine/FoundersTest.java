@@ -78,8 +78,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A quorum of founders does not elect a leader at once, but waits for the last founder"
-          + " to confirm that it has the same member list")
+      "A quorum of the initial members delays the first election until the last initial member"
+          + " confirms the same member list")
   void waitsForTheLastFounder() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     a.grantPreVote("b");
@@ -92,7 +92,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("Two of three founders elect a leader when the wait for the third is over")
+  @DisplayName(
+      "Two of three initial members elect a leader once the wait for the third member has"
+          + " timed out")
   void twoOfThree() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT - 1);
     a.grantPreVote("b");
@@ -105,7 +107,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("A founder waits for the other founders even with the activation WHEN_ELECTED")
+  @DisplayName(
+      "An initial member waits for the other initial members before the first election, even"
+          + " with Activation.WHEN_ELECTED")
   void waitsWhateverItsActivation() {
     MachineDriver a = founder(Activation.WHEN_ELECTED, NO_RECORD, "a", "b", "c");
 
@@ -115,7 +119,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("If all founders reply, the first election needs no wait and no extra request")
+  @DisplayName(
+      "If all initial members reply, the first election completes without a delay or extra"
+          + " requests")
   void costsNothingWhereAllAnswer() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     List<String> preVotes = a.asked(PreVoteRequest.class);
@@ -151,8 +157,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A refusal from a founder that is unavailable, or has no member list, does not count"
-          + " as agreement with the list")
+      "A refusal from a peer that is unavailable, or has no member list, does not count as"
+          + " agreement on the initial member list")
   void unavailableIsNoAnswer() {
     for (Verdict verdict : List.of(Verdict.UNAVAILABLE, Verdict.NOT_A_MEMBER)) {
       MachineDriver a = founder("a", "b", "c").untilPreCandidate();
@@ -166,8 +172,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder treats a peer's request with the same member list as agreement, just like"
-          + " a reply with that list")
+      "A peer's request that carries the same initial member list counts as agreement on the"
+          + " list, just as a reply does")
   void requestsShowTheList() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
 
@@ -181,8 +187,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder refuses a peer with a different member list, returns its own list, and"
-          + " then abstains from the election")
+      "An initial member abstains from the election after a peer sends it a request with a"
+          + " different member list")
   void askedWithAnotherList() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -198,8 +204,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder whose peer has a different member list warns once, and publishes the"
-          + " difference and the peer's id in its view")
+      "An initial member warns once about a peer with a different member list, and publishes"
+          + " the differences in its NodeView")
   void saysWhatDiffers() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -218,8 +224,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A reply with a different member list makes a founder abstain from the election, just"
-          + " as a request with that list does")
+      "An initial member abstains from the election after a peer replies with a different"
+          + " member list")
   void toldByAnAnswer() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -252,8 +258,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "If a non-member's list includes a founder, the founder returns its own list so that"
-          + " the non-member can abstain, and keeps voting")
+      "An initial member keeps voting when a non-member presents an overlapping member list,"
+          + " and replies with its own list")
   void strangerThatNamesUs() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -266,7 +272,7 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder refuses a non-member whose list has no member in common with the founder's"
+      "An initial member refuses a non-member that presents a completely different member"
           + " list, and keeps voting")
   void strangerThatDoesNot() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
@@ -280,8 +286,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "If a member running preview 1 to 3 replies with a third member's list, a founder"
-          + " counts that as neither agreement nor disagreement")
+      "An initial member ignores a third member's list that a peer on preview releases 1 to 3"
+          + " passes on in a reply")
   void passedOn() {
     MachineDriver c = founder("c", "a", "b").untilPreCandidate();
 
@@ -295,8 +301,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder warns only once about a non-member with a different member list, even if"
-          + " that non-member's requests are infrequent")
+      "An initial member warns only once about a non-member with a different member list, even"
+          + " if the non-member's requests are far apart")
   void strangerIsSaidOnce() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -310,7 +316,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder warns again if a disagreement about the member list returns after it was resolved")
+      "An initial member warns again if a disagreement about the member list recurs after it"
+          + " was resolved")
   void saidAgainWhenItWasSettled() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -323,8 +330,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A running cluster does not reveal its addresses to a founder with a different list,"
-          + " so the reported differences omit them")
+      "A running cluster does not reveal its members' addresses to an initial member that has"
+          + " a different member list")
   void addressesThatAreNotTold() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     MachineDriver b = MachineDriver.of("b", "d");
@@ -345,7 +352,7 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "Founders treat two member lists as equal if the lists differ only in the spelling of"
+      "Two initial member lists are treated as equal if they differ only in the spelling of"
           + " their addresses")
   void addressesInOtherWords() {
     List<Member> ours = List.of(Member.of("a", "[::1]:7400"), Member.of("b", "Host-b:7400"));
@@ -383,8 +390,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder whose address changed before its first start joins the running cluster"
-          + " that lists it")
+      "An initial member whose address changed before its first start still joins the running"
+          + " cluster that lists it")
   void movedBeforeItTookPart() {
     MachineDriver c = founder("c", "a", "b").untilPreCandidate();
     Configuration running = running(c.configuration());
@@ -402,7 +409,7 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder that is not listed by the running cluster logs a warning that advises"
+      "An initial member that is not part of the running cluster logs a warning that advises"
           + " starting it as a joining member")
   void notNamed() {
     MachineDriver d = founder("d", "a", "b").untilPreCandidate();
@@ -417,8 +424,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A disagreement about the member list is resolved when the other founder replies with"
-          + " the same list")
+      "A disagreement about the initial member list is resolved when the peer later replies"
+          + " with the same list")
   void settledByTheOther() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     answer(a, "b", Verdict.FOUNDERS_DIFFER, OTHERS);
@@ -431,8 +438,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder abstains indefinitely if a member has a different list, but not if a"
-          + " non-member has a different list")
+      "An initial member abstains indefinitely if a listed peer has a different member list,"
+          + " but not if a non-member does")
   void silence() {
     MachineDriver a = founder("a", "b", "c");
     preVote(a, "b", OTHERS);
@@ -448,7 +455,7 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder that restarts during the bootstrap adopts its newly configured member"
+      "An initial member that restarts during the bootstrap adopts its newly configured member"
           + " list, and keeps its term and vote")
   void settledByThisOne() {
     VoteRecord.Ballot ballot = new VoteRecord.Ballot(3, Optional.of("d"));
@@ -465,8 +472,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A restarted founder keeps its stored member list if that list was confirmed, even if"
-          + " another list is now configured")
+      "A restarted member keeps its stored member list if that list was confirmed, even if"
+          + " another initial list is now configured")
   void confirmedListStays() {
     Configuration confirmed = OTHERS.withId(MachineDriver.BOOTSTRAPPED);
     VoteRecord kept = new VoteRecord(VoteRecord.Ballot.NONE, confirmed, 0, 7, 99);
@@ -496,8 +503,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder forgets its disagreements about the member list when it receives a"
-          + " confirmed configuration from a leader")
+      "An initial member clears its recorded member list conflicts when a leader sends it a"
+          + " confirmed configuration")
   void overForAFollower() {
     MachineDriver b = founder("b", "a", "c");
     preVote(b, "c", OTHERS);
@@ -513,8 +520,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A sole founder writes version 2 of its configuration, although it has no peer whose"
-          + " identity it must record")
+      "A sole initial member advances its configuration to version 2 after the bootstrap, even"
+          + " though it has no peers to record")
   void clusterOfOne() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
 
@@ -537,7 +544,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder that starts after all other founders were replaced follows the current leader")
+      "An initial member that first starts after all other initial members were replaced"
+          + " follows the current leader")
   void lateFounder() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -547,7 +555,7 @@ class FoundersTest {
   // ---- the contact wait
 
   @Test
-  @DisplayName("A founder grants no pre-vote during the contact wait while a peer is silent")
+  @DisplayName("An initial member refuses pre-votes until its wait for a silent peer has timed out")
   void listensFirst() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT - 1);
     assertEquals(Verdict.UNAVAILABLE, preVote(a, "b", a.configuration()));
@@ -574,15 +582,16 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder ignores a different member list that comes from a peer's earlier incarnation")
+      "An initial member ignores a different member list that comes from an earlier"
+          + " incarnation of a peer")
   void earlierProcess() {
     assertEquals(List.of(), warnings(toldAfterALaterStart(new Sender("b", 4, 1), 0, OTHERS)));
   }
 
   @Test
   @DisplayName(
-      "A founder abstains when a running cluster presents a different member list, even if"
-          + " the sender omits its incarnation")
+      "An initial member abstains when a running cluster presents a different member list,"
+          + " even if the sender omits its incarnation")
   void startUntold() {
     Configuration bootstrapped = listOf("b", "d").withId(new ConfigurationId(1, 2));
     MachineDriver a = toldAfterALaterStart(new Sender("b", 0, 0), 1, bootstrapped);
@@ -617,8 +626,7 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "A founder does not treat a request that carries no member list as agreement with its"
-          + " own list")
+      "A request without a member list does not count as agreement on the initial member list")
   void requestsWithoutAList() {
     MachineDriver a = founder("a", "b", "c");
     PeerRequest beat =

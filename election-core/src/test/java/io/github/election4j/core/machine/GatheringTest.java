@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Founders that were given no list: design, section 5 rule 16. */
-@DisplayName("Founders that discover each other")
+@DisplayName("Initial members that discover each other")
 class GatheringTest {
 
   private static final Configuration OURS = listOf("a", "b", "c");
@@ -66,7 +66,8 @@ class GatheringTest {
 
   @Test
   @DisplayName(
-      "A discovered member list has a different origin from a configured list of the same members")
+      "A discovered member list and a configured list of the same members identify different"
+          + " clusters")
   void anotherOrigin() {
     assertFalse(
         Configurations.bootstrap(MachineDriver.membersOf("a", "b", "c")).origin() == OURS.origin());
@@ -75,8 +76,8 @@ class GatheringTest {
 
   @Test
   @DisplayName(
-      "A founder may replace its discovered member list until a leader has been elected"
-          + " with that list")
+      "An initial member may replace its discovered member list until a leader has been"
+          + " elected with that list")
   void replaced() {
     MachineDriver a = found(found(looking(), "a", "b", "d"), "a", "b", "c");
     assertEquals(OURS, a.configuration());
@@ -89,8 +90,8 @@ class GatheringTest {
 
   @Test
   @DisplayName(
-      "A member that is not among the discovered founders drops its member list and becomes"
-          + " an observer")
+      "A member drops its member list and becomes an observer if discovery no longer selects"
+          + " it as an initial member")
   void joins() {
     MachineDriver a = found(looking(), "a", "b", "c");
 
@@ -102,7 +103,7 @@ class GatheringTest {
 
   @Test
   @DisplayName(
-      "A founder with a discovered member list becomes a candidate only after all listed"
+      "A member with a discovered member list becomes a candidate only after all listed"
           + " members have confirmed the list")
   void noCandidateBefore() {
     MachineDriver a = found(looking(), "a", "b", "c").untilPreCandidate();
@@ -132,8 +133,8 @@ class GatheringTest {
 
   @Test
   @DisplayName(
-      "The first leader of a discovered list becomes active only when all listed members"
-          + " are bound to the list, however long that takes")
+      "The first leader elected with a discovered member list becomes active only after all"
+          + " listed members have stored the list")
   void activeWhenAllKeepIt() {
     MachineDriver a = found(looking(), "a", "b", "c").untilPreCandidate();
     a.grantPreVote("b");
@@ -153,7 +154,8 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("A founder keeps voting even if a peer has discovered a different list")
+  @DisplayName(
+      "An initial member keeps voting even if a peer has discovered a different member list")
   void nobodyAside() {
     MachineDriver a = found(looking(), "a", "b", "c").pass(MachineDriver.MIN_ELECTION / 2 + 25);
 
@@ -164,8 +166,8 @@ class GatheringTest {
 
   @Test
   @DisplayName(
-      "An unbound founder adopts the member list of an elected leader, and permanently"
-          + " drops its own list when it meets a running cluster")
+      "A member gives up its provisional discovered member list when an elected leader or a"
+          + " running cluster contacts it")
   void yields() {
     MachineDriver a = found(looking(), "a", "b", "c");
 
@@ -191,8 +193,8 @@ class GatheringTest {
 
   @Test
   @DisplayName(
-      "A founder that is bound to a member list keeps that list after a restart, even if it"
-          + " discovers or is given another list")
+      "Once a leader has been elected with a discovered member list, a member keeps that list,"
+          + " even if restarted with another list")
   void keptForGood() {
     VoteRecord record =
         new VoteRecord(new VoteRecord.Ballot(1, Optional.empty()), begun(OURS, 1), 0, 7, 99);
@@ -208,7 +210,7 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("A founder with a configured list ignores discovered members")
+  @DisplayName("An initial member with a configured member list ignores discovered members")
   void others() {
     Configuration given = Configurations.bootstrap(MachineDriver.membersOf("a", "b", "d"));
     MachineDriver founder = found(looking(Optional.empty(), given), "a", "b", "c");

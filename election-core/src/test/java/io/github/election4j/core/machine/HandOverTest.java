@@ -28,8 +28,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a leader that hands over stops being active before it ends its"
-          + " tasks or asks a successor")
+      "Design, section 4: a leader that hands over stops being active before it stops its"
+          + " tasks or contacts a successor")
   void stopsBeingActiveFirst() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -43,8 +43,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Thesis 3.10: a leader that hands over publishes its view locally before it sends the"
-          + " release to the successor")
+      "Thesis 3.10: a leader that hands over publishes its new state locally before it sends"
+          + " TimeoutNow to the successor")
   void asksTheSuccessor() {
     MachineDriver a = MachineDriver.released("a", "b", "c");
 
@@ -68,7 +68,7 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a report about the tasks of another term does not affect a hand-over")
+      "Design, section 4: a hand-over ignores TasksEnded and TasksOverran inputs from another term")
   void endOfOtherTasks() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -81,8 +81,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a hand-over chooses the voter with the highest priority as"
-          + " successor, and never a witness or an observer")
+      "Design, section 6: a leader hands over to the voter with the highest priority, never to"
+          + " an observer or a voter with priority 0")
   void priorityChoosesTheSuccessor() {
     MachineDriver a = MachineDriver.released("a:1", "b:7", "c:3");
     MachineDriver other = MachineDriver.released("a:1", "b:1", "w:0", "o:observer");
@@ -94,7 +94,8 @@ class HandOverTest {
   @ParameterizedTest
   @CsvSource({"b", "c"})
   @DisplayName(
-      "Design, section 6: at equal priority, the successor is the voter that replied most recently")
+      "Design, section 6: among voters of equal priority, a leader hands over to the voter"
+          + " that replied most recently")
   void latestContactChoosesTheSuccessor(String latest) {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT);
@@ -109,8 +110,8 @@ class HandOverTest {
   @ParameterizedTest
   @CsvSource({"b, c", "c, b"})
   @DisplayName(
-      "Design, section 6: among voters that replied to the same round, the fastest is the"
-          + " successor")
+      "Design, section 6: among voters that replied to the same heartbeat round, a leader"
+          + " hands over to the voter that replied first")
   void roundTripChoosesTheSuccessor(String fast, String slow) {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT);
@@ -127,8 +128,8 @@ class HandOverTest {
   @ParameterizedTest
   @CsvSource({"b, c", "c, b", "c, d"})
   @DisplayName(
-      "Design, section 6: at equal priority, the successor is the voter that restarted most"
-          + " recently")
+      "Design, section 6: among voters of equal priority, a leader hands over to the voter"
+          + " that restarted most recently")
   void latestRestartChoosesTheSuccessor(String earlier, String latest) {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c", "d");
     beat(a, 4, "b", "c", "d");
@@ -177,7 +178,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a successor must have replied within the shortest election timeout")
+      "Design, section 6: a leader hands over only to a member that has replied within the"
+          + " shortest election timeout")
   void answeredLately() {
     for (long silentFor : List.of(MachineDriver.MIN_ELECTION - 1, MachineDriver.MIN_ELECTION)) {
       MachineDriver a = MachineDriver.confirmed("a", "b:2", "c", "d");
@@ -195,7 +197,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Thesis 3.10: a leader steps down when its successor asks for a vote or accepts TimeoutNow")
+      "Thesis 3.10: a leader that hands over steps down when its successor requests a vote or"
+          + " accepts TimeoutNow")
   void stepsDownWhenTheSuccessorCampaigns() {
     MachineDriver byVote = MachineDriver.released("a", "b", "c");
     MachineDriver byConsent = MachineDriver.released("a", "b", "c");
@@ -211,7 +214,9 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Thesis 3.10: if the call to a successor fails, the leader asks the next successor")
+  @DisplayName(
+      "Thesis 3.10: if the TimeoutNow request to a successor fails, the leader sends"
+          + " TimeoutNow to the next successor")
   void nextSuccessor() {
     MachineDriver a = MachineDriver.released("a", "b:5", "c:1");
 
@@ -225,8 +230,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a lease that was given up stays exclusive until it expires or is"
-          + " released")
+      "Design, section 4: during a hand-over, the leader's lease still excludes other leaders"
+          + " until it expires or is released")
   void givenUpAndNotReleased() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     assertFalse(a.view().lease().isGivenUp(a.nowNanos()));
@@ -243,7 +248,8 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a leader sends no heartbeats after it has released its lease")
+  @DisplayName(
+      "Design, section 4: a leader stops sending heartbeats after it has released its lease")
   void noHeartbeatAfterTheRelease() {
     MachineDriver a = MachineDriver.released("a", "b", "c");
 
@@ -255,8 +261,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a leader that was never active steps down on resigning, and sends"
-          + " no release to a successor")
+      "Design, section 4: a leader that resigns before it has become active steps down without"
+          + " sending TimeoutNow to a successor")
   void neverActiveReleasesNothing() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.grantVote("b", 100);
@@ -303,8 +309,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a resigned leader's back-off ends at the first heartbeat of the"
-          + " next leader")
+      "Design, section 6: a leader that has resigned returns to the normal election timeout at"
+          + " the next leader's first heartbeat")
   void backOffEndsWithTheNextLeader() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
     a.step(new Input.TasksOverran(1));
@@ -329,8 +335,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 6: a follower that is asked to resign reports that it does not lead")
+  @DisplayName("Design, section 6: a follower that is asked to resign reports NOT_LEADER")
   void followersDoNotResign() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
 
@@ -341,7 +346,8 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a leader that is asked twice to resign hands over once")
+  @DisplayName(
+      "Design, section 4: a leader that is asked twice to resign starts only one hand-over")
   void askedTwice() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -353,8 +359,8 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a leader that is deposed during a hand-over reports that it does"
-          + " not lead")
+      "Design, section 4: a hand-over ends with NOT_LEADER if the leader is deposed during the"
+          + " hand-over")
   void votedOutHalfWay() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -400,7 +406,7 @@ class HandOverTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a resigning new leader steps down without a release if no voter"
+      "Design, section 6: a new leader that resigns steps down without a successor if no voter"
           + " replies within a heartbeat interval")
   void nobodyCatchesUp() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
@@ -416,7 +422,9 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Thesis 3.10: a leader asks only the requested successor, even if that call fails")
+  @DisplayName(
+      "Thesis 3.10: a leader that hands over to a specific member does not try other members"
+          + " if the TimeoutNow request fails")
   void wantedSuccessor() {
     MachineDriver a = MachineDriver.confirmed("a", "b:9", "c:1");
     a.step(new Input.ResignRequested(Optional.of("c")));
@@ -447,7 +455,7 @@ class HandOverTest {
   @Test
   @DisplayName(
       "Design, section 4 rule 8: a leader that hands over refuses pre-votes and votes until"
-          + " its tasks have ended")
+          + " its tasks have finished")
   void staysAliveDuringTheGrace() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 

@@ -39,7 +39,7 @@ class HearsayTest {
   @Test
   @DisplayName(
       "Design, section 4 rule 11: after a pause, a node grants a pre-vote at once if it"
-          + " learned of its leader only from a peer's hint")
+          + " learned of its leader only through a peer")
   void lateNodeGrants() {
     MachineDriver a = toldOfLeader("a", "b");
     a.standStill(10_000);
@@ -49,8 +49,8 @@ class HearsayTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 4: a node's refusal of a pre-vote does not mention a leader"
-          + " that the node learned of only from a peer's hint")
+      "Design, section 3 rule 4: when a node refuses a pre-vote, its reply omits a leader that"
+          + " it learned of only through a peer")
   void isNotPassedOn() {
     MachineDriver a = toldOfLeader("a", "b");
 
@@ -63,8 +63,8 @@ class HearsayTest {
   /** In a process with many campaigns, timers are late while pre-votes wait for their turn. */
   @Test
   @DisplayName(
-      "Two nodes whose timers are always late start a new term if they learned of the"
-          + " leader only from their peers' hints")
+      "Two nodes whose timers always fire late still start an election if they learned of the"
+          + " leader only through peers")
   void lateNodesElect() {
     MachineDriver a = toldOfLeader("a", "b");
     MachineDriver b = toldOfLeader("b", "a");
@@ -94,7 +94,9 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName("A member whose leader is silent or suspected sends no hint about that leader")
+  @DisplayName(
+      "A follower omits its leader from its replies if the leader is silent or is suspected to"
+          + " have crashed")
   void namesNoLostLeader() {
     MachineDriver silent =
         MachineDriver.following(3, "b", "a", "c").standStill(MachineDriver.MIN_ELECTION);
@@ -109,8 +111,8 @@ class HearsayTest {
 
   @Test
   @DisplayName(
-      "A member forgets a leader that it learned of from a peer's hint when the same peer"
-          + " replies without the hint")
+      "A member that learned of the leader through a peer clears that leader when the peer's"
+          + " next reply omits it")
   void hintIsWithdrawn() {
     MachineDriver b = MachineDriver.following(3, "b", "a", "c").untilPreCandidate();
     PeerRequest request = b.lastCall("c", PeerRequest.PreVoteRequest.class);

@@ -32,8 +32,8 @@ class HeartbeatAllocationTest {
 
   @Test
   @DisplayName(
-      "A leader stays within its allocation limit when it sends a round of heartbeats to"
-          + " two peers and processes the replies")
+      "A leader stays within its memory allocation budget when it sends heartbeats to two"
+          + " peers and processes the replies")
   void leader() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     long nowNanos = a.nowNanos();
@@ -77,7 +77,8 @@ class HeartbeatAllocationTest {
 
   @Test
   @DisplayName(
-      "A follower stays within its allocation limit when it processes a heartbeat and replies")
+      "A follower stays within its memory allocation budget when it processes a heartbeat and"
+          + " replies")
   void follower() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     long nowNanos = a.nowNanos();

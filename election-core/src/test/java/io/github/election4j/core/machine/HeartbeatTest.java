@@ -60,7 +60,9 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Raft 5.1: a heartbeat of a lower term is rejected and does not reset the timeout")
+  @DisplayName(
+      "Raft 5.1: a follower rejects a heartbeat with a lower term, and does not reset its"
+          + " election timeout")
   void lowerTermKeepsNobodyQuiet() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
 
@@ -74,7 +76,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 3: a follower announces its leader once, and the loss of that leader once")
+      "Design, section 3: a follower emits one LeaderElected event when it finds a leader, and"
+          + " one more when it loses the leader")
   void leaderIsAnnounced() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -90,7 +93,9 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design, section 5: heartbeats carry a configuration until it is confirmed")
+  @DisplayName(
+      "Design, section 5: a leader includes its configuration in heartbeats to a follower"
+          + " until that follower confirms it")
   void carriesConfigurationUntilConfirmed() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     PeerRequest.Heartbeat first = a.lastCall("b", PeerRequest.Heartbeat.class);
@@ -109,7 +114,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 5: a follower writes a configuration before it confirms it in a reply")
+      "Design, section 5: a follower writes a configuration to disk before it confirms the"
+          + " configuration in a reply")
   void confirmationIsDurable() {
     MachineDriver b = MachineDriver.of("b", "a", "c");
     MachineDriver a = MachineDriver.leading("a", "b", "c");
@@ -130,7 +136,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design, section 3 rule 10: replays of a dead leader's last heartbeat are refused")
+  @DisplayName(
+      "Design, section 3 rule 10: a follower refuses replays of a dead leader's last heartbeat")
   void sentAgainForEver() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     PeerRequest.Heartbeat last = heartbeatOf(a, a.header("b", 1));
@@ -148,7 +155,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 10: a heartbeat that arrives after a newer heartbeat changes nothing")
+      "Design, section 3 rule 10: a follower refuses a heartbeat that arrives after a newer"
+          + " heartbeat, and keeps its state")
   void overtaken() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     PeerRequest.Heartbeat earlier = heartbeatOf(a, a.header("b", 1));
@@ -166,8 +174,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 10: a follower accepts heartbeat round numbers that start"
-          + " again with a new leader or a new incarnation")
+      "Design, section 3 rule 10: a follower accepts a lower heartbeat round number from a new"
+          + " or restarted leader")
   void countedFromTheFirst() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("a", "b", "c");
     a.request(heartbeatOf(a, new RequestHeader(a.peer("b"), 1, 900)));
@@ -209,8 +217,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 4 rule 16: a follower keeps its leader for as long as it confirms"
-          + " repeated heartbeats")
+      "Design, section 4 rule 16: a follower does not time out while its transport confirms"
+          + " heartbeats on its behalf")
   void heardAgain() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
 
@@ -228,7 +236,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 4 rule 16: a repeated heartbeat renews the promise by its whole length")
+      "Design, section 4 rule 16: a heartbeat that the transport confirms for a follower"
+          + " renews the follower's lease promise in full")
   void promisesAgain() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     a.heartbeat("b", 5, MachineDriver.MIN_ELECTION + 40);
@@ -242,8 +251,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 4 rule 16: a node fails if a repeated heartbeat is reported to it"
-          + " while it has no leader")
+      "Design, section 4 rule 16: a node without a leader fails if its transport reports"
+          + " having confirmed a heartbeat on its behalf")
   void nothingToHearAgain() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     a.askVote("c", 6, Optional.of(new PeerRequest.Release("b", 5)));
@@ -255,8 +264,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 4 rule 16: a confirmed repeated heartbeat renews the lease from the"
-          + " time at which it was sent")
+      "Design, section 4 rule 16: when the transport resends a heartbeat and a quorum confirms"
+          + " it, the lease is renewed from the send time")
   void answersAgain() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT - 10);
@@ -278,8 +287,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 4 rule 16: a leader sends no plain heartbeats while all peers"
-          + " confirm repeated heartbeats")
+      "Design, section 4 rule 16: the state machine does not send heartbeats while the"
+          + " transport resends them and all peers confirm")
   void nothingToSend() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     int sent = a.effects(Effect.Call.class).size();
@@ -298,7 +307,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 4 rule 16: a leader that hands over sends heartbeats until its tasks end")
+      "Design, section 4 rule 16: a leader that hands over keeps sending heartbeats until its"
+          + " tasks have finished")
   void handOverEndsRepetition() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(answeredAgain(a, "b", "c"));
@@ -311,7 +321,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 4 rule 16: a leader sends plain heartbeats during a change of members")
+      "Design, section 4 rule 16: during a membership change, the state machine sends"
+          + " heartbeats itself instead of relying on the transport")
   void changeEndsRepetition() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(answeredAgain(a, "b", "c"));
@@ -327,8 +338,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 4 rule 16: repeated heartbeats postpone a node's timer only if the"
-          + " timer is needed for nothing but heartbeats")
+      "Design, section 4 rule 16: the transport may postpone the state machine's timer only if"
+          + " the timer is used solely for heartbeats")
   void timerMoves() {
     MachineDriver changing = MachineDriver.confirmed("a", "b", "c");
     changing.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b", "c", "d")));
@@ -350,8 +361,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 4 rule 16: a leader resumes plain heartbeats when a peer stops"
-          + " confirming repeated heartbeats without notice")
+      "Design, section 4 rule 16: the state machine resumes sending heartbeats if a peer stops"
+          + " confirming those that the transport resends")
   void stoppedSilently() {
     MachineDriver a = MachineDriver.confirmed("a", "b:observer");
     a.step(answeredAgain(a, "b"));
@@ -362,8 +373,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 4 rule 16: a leader that repeats heartbeats resumes plain heartbeats"
-          + " after a plain reply or a failed call")
+      "Design, section 4 rule 16: the state machine resumes sending heartbeats itself after an"
+          + " ordinary reply or a failed call")
   void answersOnce() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     PeerRequest.Heartbeat sent = a.lastCall("b", PeerRequest.Heartbeat.class);
@@ -380,8 +391,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 4 rule 16: a leader resumes plain heartbeats if a peer confirms a"
-          + " heartbeat whose reply the leader never accepted")
+      "Design, section 4 rule 16: the state machine resumes sending heartbeats if the"
+          + " transport reports a confirmation for an unknown round")
   void answerDoesNotCount() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     Beat counts = answeredAgain(a, "b").beats().get("b");
@@ -396,8 +407,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 4 rule 16: a leader sends a plain heartbeat soon after the transport"
-          + " stops repeating heartbeats")
+      "Design, section 4 rule 16: the state machine sends a heartbeat soon after the transport"
+          + " stops resending heartbeats on its behalf")
   void heartbeatIsDue() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(answeredAgain(a, "b", "c"));
@@ -417,8 +428,8 @@ class HeartbeatTest {
 
   @Test
   @DisplayName(
-      "Design, section 4 rule 16: the confirmation of a repeated heartbeat has no effect on"
-          + " a node that is not the leader")
+      "Design, section 4 rule 16: a follower ignores the HeartbeatsAcked and RepetitionEnded"
+          + " inputs")
   void lateAnswer() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     NodeView before = a.view();

@@ -60,7 +60,8 @@ class IllegalEdgesTest {
   }
 
   @Test
-  @DisplayName("The states in which every input is tried cover every role of the state machine")
+  @DisplayName(
+      "The starting states of the exhaustive input test cover every role of the state machine")
   void everyRole() {
     Set<Role> roles = EnumSet.noneOf(Role.class);
     states().values().forEach(state -> roles.add(state.get().role()));
@@ -154,7 +155,7 @@ class IllegalEdgesTest {
   }
 
   @Test
-  @DisplayName("Exactly the expected transitions between roles are allowed")
+  @DisplayName("Transitions.isAllowed() accepts exactly the expected transitions between roles")
   void allowedEdges() {
     Set<String> allowed = new TreeSet<>();
     for (Role from : Role.values()) {

@@ -13,7 +13,7 @@ import io.github.election4j.wire.Sender;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The record of the members' incarnations")
+@DisplayName("Tracking of the members' incarnation numbers")
 class IncarnationsTest {
 
   private static Configuration with(long version, long identityOfA, String other) {

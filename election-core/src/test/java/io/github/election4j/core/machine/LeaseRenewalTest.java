@@ -50,7 +50,9 @@ class LeaseRenewalTest {
   }
 
   @Test
-  @DisplayName("A lease counts as expired from its end time onwards, unless it was given up")
+  @DisplayName(
+      "Lease.isExpired() returns true from the lease's end time onwards, unless the leader has"
+          + " given up the lease")
   void expires() {
     assertFalse(ENDS_SOON.isExpired(NOW));
     assertTrue(ENDS_SOON.isExpired(NOW + 1));
@@ -60,7 +62,7 @@ class LeaseRenewalTest {
 
   @Test
   @DisplayName(
-      "A renewed lease counts from the latest repeated heartbeat that a quorum has confirmed")
+      "A lease is renewed from the send time of the latest heartbeat that a quorum has confirmed")
   void countsFromTheQuorum() {
     NodeView view = view(ENDS_SOON, "a", "b", "c", "d", "e");
 

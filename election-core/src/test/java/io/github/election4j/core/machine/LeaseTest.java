@@ -31,16 +31,16 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a lease lasts P (1 - d) / (1 + d) for a promise P and a clock"
-          + " drift d, which is 0.818 P for a drift of 0.1")
+      "Design, section 4: a lease lasts P (1 - d) / (1 + d), where P is the duration that the"
+          + " voters promise and d is the clock drift")
   void lengthOfTheLease() {
     assertEquals(122_727_272, LEASE_NANOS);
   }
 
   @Test
   @DisplayName(
-      "Thesis 6.4.1: a lease counts from the time at which the heartbeats were sent, not"
-          + " from the time of the replies")
+      "Thesis 6.4.1: a lease is measured from the time the heartbeats were sent, not from the"
+          + " time the replies arrived")
   void countsFromSending() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT);
@@ -54,8 +54,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a lease counts from the newest round that a quorum of the voters"
-          + " has answered")
+      "Design, section 4: a lease is measured from the newest heartbeat round that a quorum of"
+          + " the voters has acknowledged")
   void quorumOfFive() {
     MachineDriver a = MachineDriver.leading("a", "b", "c", "d", "e");
     long elected = a.view().lease().untilNanos();
@@ -73,8 +73,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: if a quorum has answered different rounds, the lease counts from"
-          + " the older round")
+      "Design, section 4: if a quorum's replies are for different heartbeat rounds, the lease"
+          + " is measured from the oldest of those rounds")
   void mixedRounds() {
     MachineDriver a = MachineDriver.leading("a", "b", "c", "d", "e");
     a.pass(MachineDriver.HEARTBEAT);
@@ -103,8 +103,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 6: a late reply to an older round neither renews nor shortens"
-          + " the lease")
+      "Design, section 3 rule 6: a late reply to an older heartbeat round neither renews nor"
+          + " shortens the lease")
   void lateAnswer() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     PeerRequest.Heartbeat old = a.lastCall("b", PeerRequest.Heartbeat.class);
@@ -148,7 +148,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: the first lease counts from the first vote request, not from a retry")
+      "Design, section 4: a new leader's first lease is measured from its first vote request,"
+          + " not from a retry")
   void askingAgainDoesNotMoveTheLease() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     long asked = a.nowNanos();
@@ -161,8 +162,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: votes that take longer than a lease elect the candidate, but give"
-          + " it no lease")
+      "Design, section 4: a candidate whose votes take longer than a lease to arrive is"
+          + " elected, but is not active until a heartbeat reply")
   void lateVotes() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(LEASE_NANOS / MachineDriver.MILLISECOND + 10);
@@ -178,8 +179,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a winner is not active until a heartbeat is answered if its votes"
-          + " took longer than the rest of the lease")
+      "Design, section 4: a new leader whose votes used up most of its first lease is not"
+          + " active until a quorum acknowledges a heartbeat")
   void votesThatTookLongerThanWhatIsLeft() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(70);
@@ -194,7 +195,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a winner waits for the longest remaining promise that its voters report")
+      "Design, section 4: a new leader becomes active only after its voters' lease promises to"
+          + " earlier leaders have all expired")
   void waitsForTheLargestPromise() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c", "d", "e");
 
@@ -217,7 +219,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a winner counts a remaining promise from the receipt of the reply")
+      "Design, section 4: a new leader measures the wait for a voter's earlier lease promise"
+          + " from the time the vote arrived")
   void countedFromReceipt() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(20);
@@ -229,7 +232,9 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: with the activation WHEN_ELECTED, a winner waits for no promise")
+  @DisplayName(
+      "Design, section 4: with Activation.WHEN_ELECTED, a new leader is active without waiting"
+          + " for the previous lease to expire")
   void activeWhenElected() {
     List<Member> members = MachineDriver.membersOf("a", "b", "c");
     MachineDriver a =
@@ -244,8 +249,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a leader steps down when a reader has seen its lease expire, but"
-          + " ignores an expiry from an earlier term")
+      "Design, section 4: a leader steps down on a LeaseExpired input for its current term,"
+          + " but ignores that input for an earlier term")
   void expirySeenByReader() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(new Input.LeaseExpired(a.term() - 1));
@@ -258,7 +263,8 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a sole voter's lease has no end, however late its timer is")
+  @DisplayName(
+      "Design, section 4: a sole voter's lease never expires, however late its timer fires")
   void soleVoter() {
     MachineDriver a = MachineDriver.leading("a");
     assertTrue(a.isActive());
@@ -289,7 +295,7 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a leader that steps down ends its lease before it sends any reply")
+      "Design, section 4: a leader that steps down invalidates its lease before it sends any reply")
   void stepDownEndsTheLeaseFirst() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 
@@ -303,7 +309,8 @@ class LeaseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a jump of the wall clock relative to the monotonic clock ends the lease")
+      "Design, section 4: a leader steps down when the wall clock jumps relative to the"
+          + " monotonic clock")
   void clockJumpEndsTheLease() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 

@@ -30,13 +30,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The first election of a cluster: design, section 5 rule 12. */
-@DisplayName("A sole founder")
+@DisplayName("A member that is the only initial member of its cluster")
 class LoneFounderTest {
 
   @Test
   @DisplayName(
-      "A sole founder that has lost its disk follows the existing leader if a heartbeat"
-          + " arrives during the contact wait")
+      "A sole initial member that has lost its disk does not form a new cluster if the"
+          + " existing leader contacts it in time")
   void loneFounderListens() {
     MachineDriver a = founder("a").pass(WAIT - 1);
 
@@ -50,7 +50,8 @@ class LoneFounderTest {
 
   @Test
   @DisplayName(
-      "A sole founder that already leads steps down when any member presents a newer configuration")
+      "A sole initial member that has made itself leader steps down when any member presents a"
+          + " newer configuration")
   void loneFounderStandsDown() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     assertTrue(a.isActive());
@@ -70,8 +71,8 @@ class LoneFounderTest {
 
   @Test
   @DisplayName(
-      "A sole founder that already leads steps down when it is contacted by its cluster,"
-          + " which was recovered into a later era")
+      "A sole initial member that has made itself leader steps down when its original cluster"
+          + " contacts it after a disaster recovery")
   void loneFounderOfRecoveredCluster() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     long term = (1L << 40) + 6;
@@ -87,8 +88,8 @@ class LoneFounderTest {
 
   @Test
   @DisplayName(
-      "A sole founder that already leads steps down for its existing cluster, even if the"
-          + " founder's term is higher than the cluster's")
+      "A sole initial member that has made itself leader steps down for its original cluster,"
+          + " even if that cluster's term is lower")
   void loneFounderOfOvertakenCluster() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     for (int starts = 0; starts < 9; starts++) {
@@ -124,8 +125,8 @@ class LoneFounderTest {
 
   @Test
   @DisplayName(
-      "A sole founder starts its contact wait only when its first vote record is durable,"
-          + " because it cannot reply before then")
+      "A sole initial member starts its wait for an existing cluster only after its first vote"
+          + " record is on disk")
   void loneFounderWithSlowDisk() {
     List<Member> alone = MachineDriver.membersOf("a");
     ElectionMachine a =

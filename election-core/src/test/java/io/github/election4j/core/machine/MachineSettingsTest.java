@@ -21,8 +21,8 @@ class MachineSettingsTest {
 
   @Test
   @DisplayName(
-      "A peer counts as distant if three round trips take longer than the lease minus one"
-          + " heartbeat interval")
+      "isDistant() returns true if three round trips to a peer take longer than the lease"
+          + " minus one heartbeat interval")
   void distance() {
     long tolerated = settings.leastToleratedNanos();
     assertEquals(MachineDriver.LEASE - MachineDriver.HEARTBEAT, tolerated / MILLISECOND);
@@ -32,8 +32,8 @@ class MachineSettingsTest {
 
   @Test
   @DisplayName(
-      "The settings allow for a leader running preview 3 or 4, which may send only five"
-          + " heartbeats during a long promise")
+      "longestHeartbeatNanosFor() allows for leaders on preview releases 3 and 4, which send"
+          + " only five heartbeats per long lease")
   void earlierVersion() {
     assertEquals(50 * MILLISECOND, settings.longestHeartbeatNanosFor(600 * MILLISECOND));
     assertEquals(130 * MILLISECOND, settings.longestHeartbeatNanosFor(650 * MILLISECOND));
@@ -41,8 +41,8 @@ class MachineSettingsTest {
 
   @Test
   @DisplayName(
-      "With promises stretched to 2 s, the maximum election timeout is 4 s, the hand-over timeout"
-          + " is 5 s, and the longest failover is 10 s")
+      "With a maximum lease promise of 2 s, the election timeout is at most 4 s, the hand-over"
+          + " timeout 5 s, and a failover 10 s")
   void atTheCeiling() {
     assertEquals(4_000 * MILLISECOND, settings.ceiling().maxElectionNanos());
     assertEquals(5_000 * MILLISECOND, settings.ceiling().handOverNanos());

@@ -45,8 +45,8 @@ class MembershipTest {
 
   @Test
   @DisplayName(
-      "Design, section 5: a new member joins without a vote, and becomes a voter once it"
-          + " has replied")
+      "Design, section 5: a new member joins as an observer, and becomes a voter once it has"
+          + " replied to the leader")
   void newcomerListensFirst() {
     MachineDriver a = activeLeader();
     propose(a, "a", "b", "c", "d");
@@ -60,7 +60,8 @@ class MembershipTest {
 
   @Test
   @DisplayName(
-      "Each configuration that a membership change writes is announced as confirmed exactly once")
+      "A leader emits exactly one MembersConfirmed event for each configuration that it writes"
+          + " during a membership change")
   void confirmedOnceEach() {
     MachineDriver a = activeLeader();
     int writtenBefore = a.events(ElectionEvent.MembersChanged.class).size();
@@ -86,7 +87,8 @@ class MembershipTest {
 
   @Test
   @DisplayName(
-      "Changing a member's address takes one confirmed step, and keeps the member's identity")
+      "Changing a member's address needs only one new configuration, and preserves the"
+          + " member's identity")
   void anotherAddress() {
     MachineDriver a = activeLeader();
     settle(a, 2, "b", "c");
@@ -108,8 +110,8 @@ class MembershipTest {
 
   @Test
   @DisplayName(
-      "A priority that was set for a silent founder is kept when that founder later"
-          + " confirms its identity")
+      "A priority that was set for an unreachable initial member is preserved when that member"
+          + " later replies")
   void priorityOfASilentFounder() {
     MachineDriver a = MachineDriver.of("a", "b", "c").elect("b");
     a.acknowledge("b");
@@ -123,8 +125,8 @@ class MembershipTest {
 
   @Test
   @DisplayName(
-      "Design, section 5: a leader that is removed from the members hands over first, and"
-          + " leaves its own removal to the successor")
+      "Design, section 5: a leader that is asked to remove itself hands over first, and leaves"
+          + " the removal to its successor")
   void leaderLeavesLast() {
     MachineDriver a = activeLeader();
     propose(a, "b", "c");
@@ -161,7 +163,7 @@ class MembershipTest {
 
   @ParameterizedTest
   @MethodSource("unusable")
-  @DisplayName("An invalid member list is refused, and the leader keeps leading")
+  @DisplayName("A leader refuses a change to an invalid member list, and stays the leader")
   void unusableMembers(List<Member> wanted, String reason) {
     MachineDriver a = activeLeader();
     ConfigurationId before = a.configurationId();
@@ -263,8 +265,8 @@ class MembershipTest {
 
   @Test
   @DisplayName(
-      "Design, section 5: a late reply from a member's former identity does not undo its"
-          + " newer replies")
+      "Design, section 5: a late reply that a member sent from a former state directory does"
+          + " not invalidate its newer replies")
   void earlierDiskSpeaksLate() {
     // A leader that discarded the voter's newer replies could lose its lease.
     MachineDriver a = activeLeader();

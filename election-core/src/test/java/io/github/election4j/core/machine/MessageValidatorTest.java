@@ -55,7 +55,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("An implausibly high term is refused in every kind of request, and changes nothing")
+  @DisplayName(
+      "A follower refuses every kind of request that has an implausibly high term, and keeps"
+          + " its state")
   void absurdTerm() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     for (long term : List.of(WireLimits.MAX_TERM, ERA - 1, ERA, 2_000_000L)) {
@@ -69,7 +71,8 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("One message can raise the term by at most a millionth of the terms that are left")
+  @DisplayName(
+      "A single message can raise a node's term by at most a millionth of the remaining term range")
   void aMillionth() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     long highest = ERA / 1_000_000;
@@ -79,7 +82,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A reply with an implausible term deposes no leader, and raises no candidate's term")
+  @DisplayName(
+      "A reply with an implausibly high term neither deposes a leader nor raises a candidate's"
+          + " term")
   void absurdTermInAReply() {
     MachineDriver leader = MachineDriver.confirmed("a", "b", "c");
     leader.pass(MachineDriver.HEARTBEAT);
@@ -98,7 +103,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A term of a later or earlier era is refused, except by a joining node")
+  @DisplayName(
+      "Only a joining node accepts a term from another era, the range of terms that each"
+          + " disaster recovery begins")
   void anotherEra() {
     MachineDriver recovered = MachineDriver.restarted(ERA + 3, Optional.empty(), "a", "b", "c");
     requests(recovered, recovered.peer("b"), 2 * ERA + 3)
@@ -124,8 +131,8 @@ class MessageValidatorTest {
 
   @Test
   @DisplayName(
-      "One of several founders refuses a term from another era, even if its stored"
-          + " configuration makes it the sole voter")
+      "One of several initial members refuses a term outside its current term range, even if"
+          + " it is stored as the sole voter")
   void soleVoterWithCofounders() {
     List<Member> founders = MachineDriver.membersOf("a", "b", "c");
     List<Member> forged = List.of(founders.getFirst(), founders.get(1).asObserver());
@@ -144,7 +151,8 @@ class MessageValidatorTest {
 
   @Test
   @DisplayName(
-      "A member neither accepts nor begins the last term of an era, and warns the operator")
+      "A member neither accepts nor starts the last term of its term range, and logs a warning"
+          + " that advises a recovery")
   void lastTerm() {
     MachineDriver last = MachineDriver.restarted(ERA - 2, Optional.empty(), "a", "b", "c");
     requests(last, last.peer("b"), ERA - 1).forEach(request -> assertRefused(last, request));
@@ -161,7 +169,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A vote that reports a remaining promise of an hour does not count")
+  @DisplayName(
+      "A candidate does not count a vote that reports an implausible remaining lease promise"
+          + " of an hour")
   void longRemainingPromise() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.grantVote("b", 3_600_000);
@@ -171,7 +181,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A voter refuses a promise of more than twice its own longest election timeout")
+  @DisplayName(
+      "A voter refuses to promise a lease that is more than twice as long as its own longest"
+          + " election timeout")
   void longPromise() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     long longest = 2 * MachineDriver.MAX_ELECTION;
@@ -199,7 +211,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("An implausibly high incarnation is refused, and is not recorded")
+  @DisplayName(
+      "A node refuses a request with an implausibly high incarnation number, and does not"
+          + " record the number")
   void absurdIncarnation() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     for (long incarnation : List.of(Long.MAX_VALUE, 1L << 43)) {
@@ -210,7 +224,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A node on its first start does not raise its incarnation above an implausible hint")
+  @DisplayName(
+      "A node on its first start keeps its incarnation number if a peer reports an implausibly"
+          + " high number for it")
   void absurdHint() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     long own = a.machine().sender().incarnation();

@@ -51,7 +51,7 @@ class MinimumQuorumTest {
   @Test
   @DisplayName(
       "Design, section 5: if the minimum quorum exceeds the majority, a candidate needs"
-          + " that many pre-votes and votes")
+          + " pre-votes and votes from the minimum quorum")
   void votesNeeded() {
     MachineDriver a = withMinimum(4, "a", "b", "c", "d", "e").untilPreCandidate();
 
@@ -69,8 +69,8 @@ class MinimumQuorumTest {
 
   @Test
   @DisplayName(
-      "Design, section 5: if the minimum quorum exceeds the majority, a leader needs"
-          + " replies from that many voters to renew its lease")
+      "Design, section 5: if the minimum quorum exceeds the majority, a leader needs replies"
+          + " from the minimum quorum to renew its lease")
   void answersNeeded() {
     MachineDriver a = withMinimum(3, "a", "b", "c").elect("b", "c");
     a.grantVote("c", 0);

@@ -124,8 +124,8 @@ class PreVoteTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 4: a node that gets no heartbeats learns who the leader is"
-          + " from the refusal of its pre-vote")
+      "Design, section 3 rule 4: a node that receives no heartbeats learns who the leader is"
+          + " from a peer's refusal of its pre-vote")
   void refusalTellsTheLeader() {
     MachineDriver c = MachineDriver.following(3, "c", "a", "b");
     MachineDriver b = MachineDriver.following(3, "b", "a", "c");
@@ -240,7 +240,8 @@ class PreVoteTest {
 
   @Test
   @DisplayName(
-      "A pre-candidate defers its campaign once if a voter has already reached the proposed term")
+      "A pre-candidate postpones its campaign once if a voter reports that it has already"
+          + " reached the proposed term")
   void defersToATermThatHasBegun() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     a.refuse("b", a.lastCall("b", PeerRequest.PreVoteRequest.class), Verdict.TERM_NOT_NEWER, 1);
@@ -254,8 +255,8 @@ class PreVoteTest {
 
   @Test
   @DisplayName(
-      "Design, section 5 rule 4: a voter installs the newer configuration in a witness's"
-          + " pre-vote request, although it refuses the request")
+      "Design, section 5 rule 4: a voter refuses a pre-vote from a member with priority 0, but"
+          + " still installs its newer configuration")
   void refusedPollBringsConfiguration() {
     MachineDriver b = MachineDriver.of("b", "a", "c");
     Configuration newer = b.changed(1, 6, "a", "b", "d:0");

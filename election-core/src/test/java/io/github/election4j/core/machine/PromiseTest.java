@@ -37,8 +37,8 @@ class PromiseTest {
     "the later one: each heartbeat moves it,     600, 100, 600, 200, c, 400"
   })
   @DisplayName(
-      "Design, section 4: a vote reports the remaining time of the voter's promises to"
-          + " other members")
+      "Design, section 4: a vote reply reports the remaining time of the voter's lease"
+          + " promises to other members")
   void votesSayWhatRemains(
       String what, long first, long between, long second, long later, String asking, long left) {
     MachineDriver a = MachineDriver.of("a", "b", "c");
@@ -53,7 +53,7 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a voter's promise has the length that the leader requested,"
+      "Design, section 4: a voter promises the lease duration that the leader requested,"
           + " regardless of the voter's own setting")
   void exactlyWhatIsAsked() {
     MachineDriver shorter = MachineDriver.of("a", "b", "c");
@@ -70,8 +70,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: granting a vote also makes a promise, whose remaining time the"
-          + " voter reports to the next candidate")
+      "Design, section 4: a granted vote is also a lease promise, and the voter reports the"
+          + " remaining time to the next candidate")
   void votesPromise() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 1);
@@ -86,7 +86,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: promises for several terms coexist, and a vote reports the longest")
+      "Design, section 4: a voter with lease promises from several terms reports the longest"
+          + " remaining time in its vote reply")
   void severalTerms() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d", "e");
     a.heartbeat("b", 1, LONG);
@@ -103,7 +104,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a voter makes no promise to a candidate whose vote request it refuses")
+      "Design, section 4: a voter does not promise a lease to a candidate whose vote request"
+          + " it refuses")
   void refusalPromisesNothing() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 1);
@@ -115,7 +117,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design, section 5: an observer's promise still holds after the observer has become a voter")
+      "Design, section 5: a lease promise that an observer made still holds after the observer"
+          + " has become a voter")
   void observersPromise() {
     MachineDriver o = MachineDriver.of("o:observer", "a", "b");
     o.heartbeat("a", 1, LONG);
@@ -133,8 +136,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a voter writes the length of its longest promise to disk before"
-          + " it replies")
+      "Design, section 4: a voter writes the duration of its longest lease promise to disk"
+          + " before it replies")
   void longestIsDurable() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.heartbeat("b", 1, 100);
@@ -148,7 +151,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: the stored longest promise is lowered after that promise has expired")
+      "Design, section 4: a voter lowers the lease duration stored on its disk only after its"
+          + " longest lease promise has expired")
   void longestIsForgotten() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.heartbeat("b", 1, LONG);
@@ -166,8 +170,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a restarted voter reports its stored promise to every candidate"
-          + " until it expires")
+      "Design, section 4: a restarted voter reports its stored lease promise to every"
+          + " candidate until the promise expires")
   void forgottenPromiseIsToEverybody() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.of("b")), LONG, "a", "b", "c");
 
@@ -179,8 +183,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a restarted candidate waits for the promise that it may have made"
-          + " before the restart")
+      "Design, section 4: a restarted member that wins an election is not active until any"
+          + " lease it promised before the restart has expired")
   void restartedCandidateWaits() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.empty()), LONG, "a", "b", "c");
     long until = a.nowNanos() + LONG * MachineDriver.MILLISECOND;
@@ -192,8 +196,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a leader's release voids the promises that were made to that"
-          + " leader in that term")
+      "Design, section 4: when a leader releases its lease, a voter cancels the lease promises"
+          + " that it made to that leader in that term")
   void releaseVoidsThatTerm() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.heartbeat("b", 1, LONG);
@@ -206,7 +210,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a leader's release does not void a promise that was made in another term")
+      "Design, section 4: when a leader releases its lease, a voter keeps the lease promises"
+          + " that it made in other terms")
   void releaseVoidsNothingElse() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d", "e");
     a.heartbeat("d", 1, LONG);
@@ -223,7 +228,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a release does not void the promise that a voter assumes after a restart")
+      "Design, section 4: a restarted voter keeps the lease promise stored on its disk, even"
+          + " if the leader releases its lease")
   void releaseVoidsNothingForgotten() {
     MachineDriver a = MachineDriver.restarted(new Ballot(1, Optional.of("b")), LONG, "a", "b", "c");
     a.heartbeat("b", 1, 10);
@@ -235,8 +241,8 @@ class PromiseTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a shorter promise just after a restart does not lower the stored"
-          + " longest promise")
+      "Design, section 4: a request for a shorter lease just after a restart does not lower"
+          + " the lease duration stored on a voter's disk")
   void longestIsKept() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.empty()), LONG, "a", "b", "c");
 
@@ -248,8 +254,8 @@ class PromiseTest {
   /** Granting the repeated vote would transfer to c the promise that b's lease depends on. */
   @Test
   @DisplayName(
-      "Design, section 4: a losing candidate's repeated vote request is refused, and does"
-          + " not replace the voter's promise to the winner")
+      "Design, section 4: a losing candidate's repeated vote request does not replace the"
+          + " voter's lease promise to the winner")
   void repeatedVoteAfterTheWinner() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d", "e");
     Configuration ofLoser = a.configuration();

@@ -24,8 +24,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: with proof of the leader's death, the highest-ranked voter skips"
-          + " the pre-vote")
+      "Design, section 6: when the leader is confirmed dead, the highest-ranked voter becomes"
+          + " a candidate without a pre-vote")
   void skipsThePreVote() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -39,8 +39,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: with proof of the leader's death, a voter of lower rank waits for"
-          + " its turn, and then begins with a pre-vote")
+      "Design, section 6: when the leader is confirmed dead, a lower-ranked voter waits"
+          + " briefly and then starts a pre-vote")
   void lowerRankAsksFirst() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -53,7 +53,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: proof of death voids the voter's promise to that leader in that term")
+      "Design, section 6: when the leader is confirmed dead, a voter cancels its lease promise"
+          + " to that leader")
   void voidsThePromise() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.step(A_IS_DEAD);
@@ -66,7 +67,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a winner is active at once if proof of death has voided the promises")
+      "Design, section 6: a new leader is active immediately if the old leader is confirmed"
+          + " dead and no voter reports an outstanding lease")
   void activeAtOnce() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
     c.step(A_IS_DEAD);
@@ -79,8 +81,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a candidate with proof of the leader's death soon repeats its"
-          + " vote requests, because the voters may lack the proof")
+      "Design, section 6: when the leader is confirmed dead, a candidate retries its vote"
+          + " requests early, as voters may detect the death later")
   void asksAgainSoon() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
     c.step(A_IS_DEAD);
@@ -93,7 +95,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: proof of one member's death does not void a promise to another member")
+      "Design, section 6: when one member is confirmed dead, a voter keeps its lease promise"
+          + " to another member")
   void otherPromisesStay() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.heartbeat("c", 2);
@@ -109,7 +112,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: proof of the death of another incarnation of the leader is ignored")
+      "Design, section 6: a follower ignores a report that a different incarnation of its"
+          + " leader is dead")
   void otherStart() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -122,7 +126,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a witness with proof of death voids its promise, but does not campaign")
+      "Design, section 6: when the leader is confirmed dead, a voter with priority 0 cancels"
+          + " its lease promise but does not campaign")
   void witness() {
     MachineDriver w = MachineDriver.following(1, "w:0", "a", "b");
 
@@ -134,8 +139,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: proof of death during a pre-vote makes the pre-candidate a"
-          + " candidate at once")
+      "Design, section 6: a pre-candidate becomes a candidate immediately when the leader is"
+          + " confirmed dead")
   void duringPreVote() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
     c.step(new Input.PeerSuspected("a"));
@@ -148,8 +153,8 @@ class ProofOfDeathTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a member that has just restarted does not campaign at once on"
-          + " proof of death")
+      "Design, section 6: a member that has just restarted does not campaign immediately when"
+          + " the leader is confirmed dead")
   void soonAfterItsStart() {
     MachineDriver c = MachineDriver.restarted(1, Optional.empty(), "c", "a", "b");
     c.heartbeat("a", 1);

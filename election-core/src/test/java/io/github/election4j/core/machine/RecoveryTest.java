@@ -45,8 +45,8 @@ class RecoveryTest {
   @ParameterizedTest(name = "from {0} to {1} eras")
   @CsvSource({"0, 1", "1, 2", "2, 3"})
   @DisplayName(
-      "After a recovery, the term is the first of the next era, and so higher than all"
-          + " terms of the lost members")
+      "Disaster recovery moves the term to the start of the next term range, above every term"
+          + " of the lost members")
   void nextEra(long before, long after) {
     assertEquals(after * ERA, recovered(before * ERA, 0).ballot().term());
     assertEquals(after * ERA, recovered(before * ERA + ERA - 1, 0).ballot().term());
@@ -54,7 +54,9 @@ class RecoveryTest {
   }
 
   @Test
-  @DisplayName("Recovery can reach the last era that has room for elections, but no later era")
+  @DisplayName(
+      "Disaster recovery can advance to the last term range that has room for elections, but"
+          + " no further")
   void lastEra() {
     long last = Recovery.LAST_ERA * ERA;
     assertTrue(last + ERA - 1 < WireLimits.MAX_TERM);
@@ -66,7 +68,8 @@ class RecoveryTest {
   @ParameterizedTest(name = "from term {0}")
   @ValueSource(longs = {5, ERA, WireLimits.MAX_TERM})
   @DisplayName(
-      "Recovery from an invalid record keeps only the identity, and the operator supplies the rest")
+      "Disaster recovery from an invalid vote record keeps only the member's identity, and"
+          + " takes the rest from the operator's input")
   void distrust(long term) {
     Configuration strange =
         new Configuration(
@@ -91,7 +94,8 @@ class RecoveryTest {
 
   @Test
   @DisplayName(
-      "Recovery gives a configuration that belongs to no cluster the origin of the new member list")
+      "Disaster recovery derives the cluster's identifier from the new member list if the"
+          + " stored configuration has none")
   void unknownOrigin() {
     VoteRecord held =
         new VoteRecord(
@@ -108,8 +112,8 @@ class RecoveryTest {
 
   @Test
   @DisplayName(
-      "The recovered configuration has the new term, the old origin, and members without"
-          + " identities")
+      "Disaster recovery writes a configuration with the new term and the old cluster"
+          + " identifier, but without member identities")
   void members() {
     Configuration configuration = recovered(5, 0).configuration();
     assertEquals(new ConfigurationId(ERA, 2), configuration.id());
@@ -121,14 +125,17 @@ class RecoveryTest {
 
   @Test
   @DisplayName(
-      "The recovered record assumes the longer of the stored promise and the given longest lease")
+      "After a disaster recovery, the vote record holds the longer of the stored lease promise"
+          + " and the longest lease passed in")
   void promises() {
     assertEquals(PROMISE + 1, recovered(5, PROMISE + 1).longestPromiseNanos());
     assertEquals(PROMISE, recovered(5, PROMISE - 1).longestPromiseNanos());
   }
 
   @Test
-  @DisplayName("The surviving member keeps its identity and its incarnation through a recovery")
+  @DisplayName(
+      "A surviving member keeps its identity and its incarnation number through a disaster"
+          + " recovery")
   void identity() {
     VoteRecord after = recovered(5, 0);
     assertEquals(7, after.incarnation());

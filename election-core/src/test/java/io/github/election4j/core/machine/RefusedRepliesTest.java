@@ -88,7 +88,7 @@ class RefusedRepliesTest {
 
   @Test
   @DisplayName(
-      "A node refuses a reply that carries a different list of founders, unless the node is"
+      "A node refuses a reply that carries a different initial member list, unless the node is"
           + " still discovering its own list")
   void otherFounders() {
     Hints others = showing(Configurations.bootstrap(MachineDriver.membersOf("b")));

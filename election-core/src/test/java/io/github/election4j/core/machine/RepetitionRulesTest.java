@@ -23,8 +23,8 @@ class RepetitionRulesTest {
 
   @Test
   @DisplayName(
-      "A leader counts confirmations of a repeated heartbeat only after it has accepted the"
-          + " reply to the original heartbeat")
+      "A leader counts confirmations of a heartbeat that the transport resends only after"
+          + " accepting the reply to the original")
   void confirmations() {
     MachineDriver leader = MachineDriver.confirmed("a", "b", "c").pass(MachineDriver.HEARTBEAT);
     Heartbeat heartbeat = leader.lastCall("b", Heartbeat.class);
@@ -36,7 +36,9 @@ class RepetitionRulesTest {
   }
 
   @Test
-  @DisplayName("A follower may repeat its reply only if that reply granted the latest heartbeat")
+  @DisplayName(
+      "A follower allows the transport to resend a reply only if that reply accepted the"
+          + " latest heartbeat")
   void repeatedReply() {
     Input current = heartbeat(10, 2);
     follower.step(current);
@@ -52,8 +54,8 @@ class RepetitionRulesTest {
 
   @Test
   @DisplayName(
-      "Inputs end the repetition of a follower's heartbeat reply, except for PromiseWanted"
-          + " and another follower's pre-vote")
+      "A follower stops the transport from resending its heartbeat reply before it processes"
+          + " an input that could change the reply")
   void endOfRepeatedReply() {
     assertFalse(rules.endsRepeatedReply(new Input.PromiseWanted(300 * MILLISECOND)));
     assertFalse(rules.endsRepeatedReply(preVote("c")));

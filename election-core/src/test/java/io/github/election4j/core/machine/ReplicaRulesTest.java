@@ -72,7 +72,8 @@ class ReplicaRulesTest {
   // ---- proposals
 
   @Test
-  @DisplayName("A replica without a bootstrap proposal sends no request, and never campaigns")
+  @DisplayName(
+      "A replica without a proposed initial member list neither sends requests nor campaigns")
   void waitsForAProposal() {
     MachineDriver a = replica("a", "b").pass(10 * MAX_ELECTION);
     assertEquals(Role.OBSERVER, a.role());
@@ -82,8 +83,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A replica that proposes a bootstrap sends its member list to all founders at once,"
-          + " and has no cluster yet")
+      "A replica that proposes a bootstrap immediately sends the proposed member list to all"
+          + " members on that list")
   void spreadsItsProposal() {
     MachineDriver a = replica("a", "b", "c", "d:observer").propose();
     assertEquals(List.of("b", "c", "d"), a.asked(PreVoteRequest.class));
@@ -97,8 +98,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A founding replica that did not propose the bootstrap polls only the voters, and"
-          + " also asks the observers when it campaigns")
+      "A replica that accepted a bootstrap proposal contacts only the voters until it"
+          + " campaigns, and then also the observers")
   void othersSpareTheObservers() {
     MachineDriver b = replica("b", "a", "c", "d:observer");
     b.step(new Input.EligibilityChanged(false));
@@ -146,7 +147,7 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A replica never accepts a list that records another process at the replica's address")
+      "A replica never accepts a member list that records another process at the replica's address")
   void needsItsOwnIdentity() {
     MachineDriver c = replica("c", "a", "b");
     Configuration earlier = withOtherProcess(proposal(c, "a", "b", "c"), "c");
@@ -161,8 +162,7 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A list of replicas with different processes at the same addresses belongs to a"
-          + " different cluster")
+      "Two member lists with different processes at the same addresses identify different clusters")
   void originCoversTheIdentities() {
     MachineDriver c = bound();
     Configuration later = withOtherProcess(proposal(c, "a", "c", "d"), "d");
@@ -172,8 +172,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A founding replica that is not bound to a list accepts a later bootstrap proposal,"
-          + " even after it has voted")
+      "A replica accepts a later bootstrap proposal, even after voting, as long as it has not"
+          + " committed to a member list")
   void replacesAProposal() {
     MachineDriver c = replica("c", "a", "b", "d");
     poll(c, "a", 0, proposal(c, "a", "c", "d"));
@@ -186,8 +186,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A replica that is bound to a member list refuses every other bootstrap proposal, and"
-          + " every leader of another list")
+      "A replica that has committed to a member list refuses other bootstrap proposals, and"
+          + " leaders with other member lists")
   void staysBound() {
     MachineDriver c = bound();
     Configuration before = c.configuration();
@@ -222,8 +222,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "Replicas begin their first term only when every founder has agreed, even if a quorum"
-          + " has granted the pre-vote")
+      "A replica starts the first election only after all initial members have agreed, even if"
+          + " a quorum has granted the pre-vote")
   void campaignNeedsAll() {
     MachineDriver a = replica("a", "b", "c").propose().untilPreCandidate();
     a.grantPreVote("b");
@@ -234,8 +234,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "The first leader of replicas is active only when all founders, including the"
-          + " observers, are bound to its list")
+      "The first leader of a replica cluster becomes active only after all initial members,"
+          + " including observers, have stored its list")
   void activeWhenAllAreBound() {
     MachineDriver a = replica("a", "b", "c", "d:observer").propose().electByAllFounders();
     a.acknowledge("b");
@@ -251,8 +251,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A reply from another process at a founder's address does not bind the"
-          + " founder, and causes no warning")
+      "The first leader does not count a reply from another process at an initial member's"
+          + " address as that member's confirmation")
   void onlyTheFounderBindsItself() {
     MachineDriver a = replica("a", "b:observer").propose().electByAllFounders();
     Heartbeat sent = a.lastCall("b", Heartbeat.class);
@@ -269,8 +269,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "The first term of replicas is higher than the wall clock in hundredths of a second,"
-          + " and later terms do not need the clock")
+      "The first term of a replica cluster is higher than the wall-clock time in hundredths of"
+          + " a second")
   void firstTermIsAboveTheClock() {
     MachineDriver a = replica("a", "b", "c").propose();
     assertTrue(a.machine().needsWallClock());
@@ -281,8 +281,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "The first term of replicas is higher than any term that a founder has sent in a"
-          + " reply or a request")
+      "The first term of a replica cluster is higher than any term that an initial member has"
+          + " sent in a reply or a request")
   void firstTermIsAboveTheFounders() {
     MachineDriver answered = replica("a", "b:observer").propose().untilPreCandidate();
     answered.refuse("b", answered.lastCall("b", PreVoteRequest.class), Verdict.NOT_A_VOTER, 9_000);
@@ -297,7 +297,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A replica joins when a configuration records its identity, and later learns of its removal")
+      "A replica is a member from when the leader's configuration records its identity until a"
+          + " later configuration omits it")
   void joinsAndIsRemoved() {
     MachineDriver c = replica("c", "a");
     Configuration joined = proposal(c, "a", "c:observer");
@@ -312,8 +313,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A replica becomes an observer, without a warning, if another process"
-          + " is the voter at its address")
+      "A replica becomes an observer, without a warning, if the configuration records another"
+          + " process as the voter at its address")
   void isReplacedAtItsAddress() {
     MachineDriver c = bound();
     Configuration ours = c.configuration();
@@ -325,8 +326,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A leader of replicas records a new member's identity in the configuration before"
-          + " that member has replied")
+      "The leader of a replica cluster records a new member's identity in the configuration"
+          + " before that member has replied")
   void recordsChosenIdentities() {
     MachineDriver a = replica("a", "b:observer").propose().electByAllFounders().untilConfirmed();
     List<ConfigurationMember> chosen = a.withIdentities("a", "b:observer", "c:observer");
@@ -335,7 +336,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A follower refuses to change the members")
+  @DisplayName("A follower refuses a membership change with NOT_LEADER")
   void onlyLeadersChangeMembers() {
     MachineDriver c = bound();
     c.step(new Input.MembersChosen(c.withIdentities("c")));
@@ -346,8 +347,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A replica that starts again drops its identity, its configuration and its leader,"
-          + " and keeps its term")
+      "A replica that restarts as a new member discards its identity, configuration and"
+          + " leader, but keeps its term")
   void restarts() {
     MachineDriver c = bound();
     c.step(new Input.Restarted(OTHER_IDENTITY));
@@ -364,8 +365,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "After a restart, a replica refuses its old cluster until a"
-          + " configuration has its new identity")
+      "A restarted replica refuses heartbeats from its old cluster until the configuration"
+          + " records its new identity")
   void refusesItsOldCluster() {
     MachineDriver c = bound();
     Configuration old = c.configuration();
@@ -380,8 +381,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A replica that starts again while it is a candidate does not count votes for its"
-          + " former identity")
+      "A candidate replica that restarts as a new member does not count votes for its former"
+          + " identity")
   void restartEndsACandidacy() {
     MachineDriver a = replica("a", "b").propose().untilPreCandidate();
     a.grantPreVote("b");
@@ -392,9 +393,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName(
-      "The input Restarted is ignored by a persistent member, and by a leading replica"
-          + " whether or not it is active")
+  @DisplayName("A persistent member and a leading replica both ignore the Restarted input")
   void ignoresARestart() {
     MachineDriver elected = replica("a", "b", "c").propose().electByAllFounders();
     MachineDriver active = replica("a", "b", "c").propose().electByAllFounders().untilConfirmed();
@@ -429,8 +428,8 @@ class ReplicaRulesTest {
 
   @Test
   @DisplayName(
-      "A move to another address is ignored by a replica that has a bootstrap proposal or a"
-          + " cluster, and by a persistent member")
+      "A request to move to another address is ignored by persistent members, and by replicas"
+          + " with a bootstrap proposal or a cluster")
   void ignoresAMove() {
     MachineDriver proposer = replica("a", "b").propose();
     for (MachineDriver node : List.of(proposer, bound(), MachineDriver.following(1, "a", "b"))) {

@@ -34,7 +34,8 @@ class RestartTest {
 
   @Test
   @DisplayName(
-      "Design, section 1: after a crash, a node leads the next term, never the same term again")
+      "Design, section 1: a leader that crashes and is elected again leads in a new term,"
+          + " never in the same term")
   void neverLeadsATermTwice() {
     MachineDriver a = MachineDriver.restarted(5, Optional.of("a"), "a", "b", "c");
 
@@ -72,7 +73,9 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: a restarted voter follows a leader from its first heartbeat")
+  @DisplayName(
+      "Raft 5.2: a restarted voter follows a leader as soon as it receives the leader's first"
+          + " heartbeat")
   void followsAtOnce() {
     MachineDriver a = MachineDriver.restarted(5, Optional.empty(), "a", "b", "c");
 
@@ -111,8 +114,8 @@ class RestartTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a heartbeat that was queued during a pause keeps a follower from"
-          + " campaigning")
+      "Design, section 4: a follower does not campaign after a process pause if a heartbeat"
+          + " was queued during the pause")
   void lateWakeUpDrainsFirst() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(10_000);
@@ -127,7 +130,8 @@ class RestartTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: just after a pause, a follower does not help to depose its leader")
+      "Design, section 4: just after a process pause, a follower refuses pre-votes and votes"
+          + " against its leader")
   void noVoteAfterStandingStill() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(10_000);
@@ -140,7 +144,8 @@ class RestartTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: after a pause, a node without a leader grants a pre-vote at once")
+      "Design, section 4: after a process pause, a node without a leader grants a pre-vote"
+          + " immediately")
   void lateWithoutLeader() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.pass(MachineDriver.MAX_ELECTION);
@@ -151,7 +156,8 @@ class RestartTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: after a pause, a node that suspects its leader grants a pre-vote at once")
+      "Design, section 4: after a process pause, a node that suspects a leader crash grants a"
+          + " pre-vote immediately")
   void lateWithEvidence() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.step(new Input.PeerSuspected("b"));
@@ -175,7 +181,9 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design, section 3: a timer that fires too early does no harm and is armed again")
+  @DisplayName(
+      "Design, section 3: if a follower's timer fires too early, the follower keeps its role"
+          + " and sets the timer again")
   void earlyTimer() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -200,7 +208,8 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design, section 9: a node fails if its store cannot write, and reports the reason")
+  @DisplayName(
+      "Design, section 9: a node fails, and reports the reason, if a write to its vote store fails")
   void storeFails() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(1);
@@ -218,8 +227,8 @@ class RestartTest {
 
   @Test
   @DisplayName(
-      "Design, section 1: if the write of a vote fails, the vote is refused and the term"
-          + " does not change")
+      "Design, section 1: a voter that cannot write its vote to disk refuses the vote request"
+          + " and keeps its term")
   void failedWriteHasNotHappened() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     a.step(
@@ -236,9 +245,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 1: a new leader whose first write fails announces the loss of its"
-          + " leadership")
+  @DisplayName("Design, section 1: a new leader emits LeadershipLost if its first disk write fails")
   void failedWriteOfANewLeader() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c").withSlowDisk();
     a.grantVote("b", 0);

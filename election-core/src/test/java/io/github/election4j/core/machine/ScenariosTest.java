@@ -38,14 +38,14 @@ public class ScenariosTest {
   private static final String OUTPUT = "  ";
 
   @TestFactory
-  @DisplayName("Each scenario produces the output that its file records")
+  @DisplayName("Each scenario script produces the expected output that is recorded in its file")
   Stream<DynamicTest> scenarios() throws IOException {
     return files().stream()
         .map(file -> dynamicTest(title(file), file.toUri(), () -> compare(file)));
   }
 
   @Test
-  @DisplayName("There are at least 40 scenarios, and each begins with a comment that describes it")
+  @DisplayName("There are at least 40 scenario scripts, and each begins with a descriptive comment")
   void enough() throws IOException {
     List<Path> files = files();
 

@@ -37,7 +37,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design, section 3 rule 1: a sender that is not in the configuration is refused")
+  @DisplayName(
+      "Design, section 3 rule 1: a node refuses requests from a sender that is not in its"
+          + " configuration")
   void strangersAreNotHeard() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     NodeView before = a.view();
@@ -49,8 +51,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 1: an unknown sender is accepted if it is authenticated and"
-          + " is in the newer configuration that it sends")
+      "Design, section 3 rule 1: a voter accepts an unknown sender that is authenticated and"
+          + " is listed in the newer configuration it sends")
   void strangerWithNewerConfiguration() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     Configuration newer = a.changed(2, 5, "a", "b", "c", "d");
@@ -85,7 +87,7 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design, section 5 rule 4: a member that missed its removal gets the current"
+      "Design, section 5 rule 4: a member that missed its removal is sent the current"
           + " configuration if it proves its former membership")
   void removedWhileAway() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d").identified("a", "b", "c", "d");
@@ -105,8 +107,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 1: a newer configuration that does not include its sender is"
-          + " not installed")
+      "Design, section 3 rule 1: a node does not install a newer configuration that omits the"
+          + " member that sent it")
   void newerConfigurationWithoutItsSender() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     Configuration newer = a.configuration().withId(new ConfigurationId(2, 5));
@@ -118,8 +120,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 1: a reply from a non-member changes nothing, even with a"
-          + " higher term")
+      "Design, section 3 rule 1: a node ignores a reply from a non-member, even if the reply"
+          + " has a higher term")
   void repliesOfStrangers() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     PeerRequest.PreVoteRequest request = a.lastCall("b", PeerRequest.PreVoteRequest.class);
@@ -138,8 +140,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design, section 5 rule 4: a newer configuration is accepted from a member with a"
-          + " known identity")
+      "Design, section 5 rule 4: a node accepts a newer configuration from a member whose"
+          + " identity it has recorded")
   void knownMemberBringsOne() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     Configuration newer = a.changed(2, 5, "a", "b", "c", "d");
@@ -150,7 +152,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 1: a request from an earlier incarnation is refused, with a warning")
+      "Design, section 3 rule 1: a node refuses a request from an earlier incarnation of a"
+          + " peer, and logs a warning")
   void earlierIncarnationOfARequest() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     long identity = a.peer("b").identity();
@@ -164,7 +167,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design, section 3 rule 1: a vote from an earlier incarnation does not count")
+  @DisplayName(
+      "Design, section 3 rule 1: a candidate does not count a vote from an earlier incarnation"
+          + " of the voter")
   void earlierIncarnationOfAReply() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b").untilPreCandidate();
     a.grantPreVote("b");
@@ -247,7 +252,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design, section 5: a cluster that began with different initial members is refused")
+  @DisplayName(
+      "Design, section 5: a node refuses requests from a cluster that was formed with"
+          + " different initial members")
   void originsDiffer() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     Configuration theirs =
@@ -276,7 +283,7 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design, section 5: a node also installs a newer configuration that arrives in a reply")
+      "Design, section 5: a node installs a newer configuration that it receives in a reply")
   void newerConfigurationInAReply() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     PeerRequest request = a.lastCall("b", PeerRequest.PreVoteRequest.class);
@@ -292,8 +299,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design, section 5: a joining node does not campaign, and gets its configuration from"
-          + " the leader")
+      "Design, section 5: a joining node does not campaign, and receives its configuration"
+          + " from the leader")
   void joiningNode() {
     MachineDriver d =
         MachineDriver.of(
@@ -318,8 +325,8 @@ class SenderCheckTest {
 
   @Test
   @DisplayName(
-      "Design, section 5: a node whose incarnation is refused as stale raises it only if"
-          + " this is the node's first start")
+      "Design, section 5: a node whose incarnation number is refused as stale raises the"
+          + " number only on its first start")
   void incarnationWithoutAClock() {
     MachineDriver fresh = MachineDriver.of("a", "b", "c");
     MachineDriver restarted = MachineDriver.restarted(3, Optional.empty(), "a", "b", "c");

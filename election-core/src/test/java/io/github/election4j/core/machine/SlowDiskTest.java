@@ -93,7 +93,9 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("No reply or view reveals a term before that term is durable")
+  @DisplayName(
+      "A node does not reveal a new term in replies or in its published state until the term"
+          + " is on disk")
   void termWaits() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
 
@@ -110,7 +112,8 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "The published view matches the announced events, even while a later term is being written")
+      "A node's published state matches the events that it has emitted, even while a later"
+          + " term is being written to disk")
   void viewFollowsEvents() {
     MachineDriver a = preCandidate("a", "b", "c").withSlowDisk();
     heartbeat(a, "b", 3);
@@ -139,8 +142,8 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "A candidate that raises its incarnation requests votes again only when the new"
-          + " incarnation is durable")
+      "A candidate that raises its incarnation number requests votes again only after the new"
+          + " number is on disk")
   void laterStartWaits() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c").withSlowDisk();
     VoteRequest asked = a.lastCall("c", VoteRequest.class);
@@ -178,7 +181,8 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "A winner whose vote is durable announces its leadership without waiting for the next write")
+      "A new leader whose own vote is on disk emits LeadershipGained without waiting for the"
+          + " next disk write")
   void winnerDoesNotWaitForItsConfiguration() {
     MachineDriver a = preCandidate("a", "b", "c");
     a.grantPreVote("b");
@@ -254,7 +258,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("A hand-over waits for a configuration that is being written")
+  @DisplayName("A leader postpones a hand-over while a new configuration is being written to disk")
   void handOverWaits() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c").withSlowDisk();
     a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b", "c", "d:observer")));
@@ -296,8 +300,8 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "A voter's election timeout starts again when its vote is finally sent after a slow"
-          + " disk write")
+      "A voter restarts its election timeout when it finally sends its vote after a slow disk"
+          + " write")
   void voterWaitsAgain() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     askVote(a, "b", 1);
@@ -348,7 +352,7 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "A leader whose lease expires steps down and announces the loss without waiting for a"
+      "A leader whose lease expires steps down and emits LeadershipLost without waiting for a"
           + " pending disk write")
   void lossDoesNotWait() {
     MachineDriver a = preCandidate("a", "b", "c");
@@ -367,8 +371,8 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "A leader that receives a higher term announces the loss of its leadership without"
-          + " waiting for the term to be written")
+      "A leader that receives a higher term emits LeadershipLost without waiting for the term"
+          + " to be written to disk")
   void lossByAHigherTermDoesNotWait() {
     MachineDriver a = MachineDriver.leading("a", "b", "c").withSlowDisk();
 
@@ -381,7 +385,7 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "While the disk hangs, a node queues only a bounded number of replies, and no"
+      "While its disk hangs, a node queues a bounded number of replies and does not queue"
           + " outgoing requests")
   void whatWaitsIsBounded() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
@@ -406,8 +410,8 @@ class SlowDiskTest {
 
   @Test
   @DisplayName(
-      "Closing a node refuses the requests that wait for a disk write, and the later"
-          + " completion of that write has no effect")
+      "When a node is closed, it refuses the requests that are waiting for a disk write, and"
+          + " ignores the completion of the write")
   void answersAfterTheEnd() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     heartbeat(a, "b", 4);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 4 rule 14: a task may have read the endless lease just before the change. */
-@DisplayName("A sole voter that gets more voters")
+@DisplayName("Adding voters to a cluster with a single voter")
 class SoleVoterGrowthTest {
 
   private final MachineDriver a = MachineDriver.leading("a");
@@ -41,8 +41,8 @@ class SoleVoterGrowthTest {
 
   @Test
   @DisplayName(
-      "A cluster that grows from one voter adds the third voter only after the leader has"
-          + " held an ordinary lease for its full length")
+      "A cluster that grows from one voter adds the third voter only after the leader has held"
+          + " a time-limited lease for its full length")
   void thirdVoterWaits() {
     growTo("a", "b", "c");
     passWithReplies(MachineDriver.LEASE);
@@ -56,8 +56,8 @@ class SoleVoterGrowthTest {
 
   @Test
   @DisplayName(
-      "A cluster that grows from one voter does not add the third voter if the leader"
-          + " pauses during its first ordinary lease")
+      "A cluster that grows from one voter does not add the third voter if the leader pauses"
+          + " just after adding the second")
   void pause() {
     growTo("a", "b", "c");
 

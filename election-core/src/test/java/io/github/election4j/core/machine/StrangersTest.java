@@ -127,7 +127,8 @@ class StrangersTest {
 
   @Test
   @DisplayName(
-      "A member's request that is refused because the leader is alive installs no configuration")
+      "A follower does not install the newer configuration from a pre-vote request that it"
+          + " refuses because the leader is alive")
   void refusedForALivingLeader() {
     MachineDriver a = following();
     Configuration newer = a.configuration().withId(new ConfigurationId(2, 9));
@@ -142,7 +143,8 @@ class StrangersTest {
 
   @Test
   @DisplayName(
-      "A refusal to an unverified sender contains no identity, incarnation or configuration")
+      "A node's refusal to an unverified sender does not reveal its identity, incarnation or"
+          + " configuration")
   void toldNothing() {
     MachineDriver a = following();
     Sender asB = new Sender("b", 1, 666);
@@ -164,7 +166,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("A second leader in the same term is refused with a warning, and changes no role")
+  @DisplayName(
+      "A node refuses heartbeats from a second leader in the same term, logs a warning, and"
+          + " keeps its role")
   void secondLeader() {
     MachineDriver follower = following();
     MachineDriver leader = MachineDriver.confirmed("a", "b", "c");

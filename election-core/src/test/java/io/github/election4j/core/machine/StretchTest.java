@@ -88,7 +88,7 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A leader asks for a longer promise in a separate round of heartbeats, after a regular round")
+      "A leader requests a longer lease in a separate round of heartbeats, after a regular round")
   void regularRoundsGoOnUntilTheGrant() {
     MachineDriver a = leading("a", "b", "c");
     want(a, 600);
@@ -116,7 +116,7 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A leader asks for a longer promise only after it has written that length to its own disk")
+      "A leader requests a longer lease only after it has written the new duration to its own disk")
   void writesItsOwnPromiseFirst() {
     MachineDriver a = leading("a", "b", "c").withSlowDisk();
     want(a, 600);
@@ -129,8 +129,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "Each reply or confirmation extends the lease according to the promise length of its"
-          + " own request")
+      "Each heartbeat reply extends the lease according to the duration that was requested in"
+          + " the corresponding heartbeat")
   void countsEachPromiseWithItsOwnLength() {
     MachineDriver a = leading("a", "b", "c", "d", "e");
     want(a, CEILING);
@@ -150,8 +150,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "Shrinking the timeouts does not shorten the current lease, and lowers the stored"
-          + " promise only after that promise has expired")
+      "Reducing the timeouts does not shorten the current lease, and the duration stored on"
+          + " disk is lowered only after the lease expires")
   void shrinkingKeepsTheLease() {
     MachineDriver a = stretchedByB();
     want(a, 150);
@@ -167,7 +167,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A peer that refuses a promise as too long is asked for the next shorter length from then on")
+      "If a peer refuses a lease duration as too long, the leader requests the next shorter"
+          + " duration from that peer from then on")
   void learnsTheLimitOfAPeer() {
     MachineDriver a = leading("a", "b", "c");
     want(a, CEILING);
@@ -190,7 +191,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A removed member that refuses a promise as too long is also asked for a shorter length")
+      "If a member that is being removed refuses a lease duration as too long, the leader"
+          + " requests a shorter duration from it")
   void learnsTheLimitOfARemovedPeer() {
     MachineDriver a = leading("a", "b", "c");
     a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b")));
@@ -207,8 +209,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "Heartbeats become less frequent only when every peer has granted a"
-          + " longer promise than fixed timeouts allow")
+      "A leader sends heartbeats less often only after every peer has granted a longer lease"
+          + " than fixed timeouts allow")
   void stretchesTheInterval() {
     MachineDriver a = stretchedByB();
     assertEquals(HEARTBEAT, untilNextRound(a));
@@ -220,8 +222,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A founder's contact wait is longer than the heartbeat interval of a leader whose"
-          + " timeouts are stretched to the maximum")
+      "An initial member waits for an existing cluster for longer than the heartbeat interval"
+          + " of a leader with the longest timeouts")
   void callsUnknownMembersWithinTheirWait() {
     MachineDriver a = started("a", "b", "c");
     want(a, CEILING);
@@ -244,7 +246,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A second change of voters waits while the lease depends on a promise from a removed voter")
+      "A leader postpones a second change of voters while its lease still depends on a voter"
+          + " that was removed")
   void waitsWithTheSecondChange() {
     MachineDriver a = stretchedByB();
     long end = a.view().lease().untilNanos();
@@ -263,8 +266,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A leader that steps down reports its promise to itself in its next vote, even if its"
-          + " lease seems to have expired")
+      "A leader that steps down reports its own lease as outstanding in its next vote, even if"
+          + " the lease seems to have expired")
   void promisesToItself() {
     MachineDriver reset = stretchedByB();
     reset.step(new Input.ResetRequested());
@@ -278,8 +281,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A leader whose task overruns the grace period reports its promise to itself in its"
-          + " next vote, even without stretching")
+      "A leader whose task overruns the grace period reports its own lease as outstanding in"
+          + " its next vote, even with normal timeouts")
   void promisesToItselfAfterAnOverrun() {
     MachineDriver a = leading("a", "b", "c");
     a.step(new Input.ResignRequested(Optional.empty()));
@@ -293,8 +296,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "With stretched timeouts, a hand-over still chooses the voter with the highest"
-          + " priority if another voter has replied more recently")
+      "With lengthened timeouts, a leader hands over to the highest-priority voter even if"
+          + " another voter replied more recently")
   void prefersByPriorityBetweenHeartbeats() {
     MachineDriver a = leading("a", "b:5", "c:1");
     want(a, CEILING);
@@ -307,7 +310,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A sole voter lowers the long promise that a recovery has left on its disk")
+  @DisplayName(
+      "A sole voter eventually lowers the long lease duration that a disaster recovery stored"
+          + " on its disk")
   void soleVoterLowersItsRecord() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.empty()), CEILING, "a");
     assertEquals(CEILING, onDisk(a));
@@ -316,8 +321,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A sole voter does not store a stretched promise, because that promise would delay"
-          + " its restart")
+      "A sole voter does not store a lengthened lease duration, because the stored duration"
+          + " would delay its restart")
   void soleVoterKeepsItsTimes() {
     MachineDriver a = started("a");
     want(a, CEILING);
@@ -330,7 +335,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A candidate asks for the stretched promise, and its first lease is based on that length")
+      "A candidate with lengthened timeouts requests the longer lease duration, and bases its"
+          + " first lease on that duration")
   void winsWithALongLease() {
     MachineDriver a = started("a", "b", "c");
     want(a, 1_200);
@@ -340,8 +346,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A candidate whose promise is refused asks for a shorter promise, and counts only that"
-          + " length")
+      "If voters refuse a lease duration as too long, a candidate requests a shorter duration"
+          + " and bases its lease on that duration")
   void asksAgainForLess() {
     MachineDriver a = started("a", "b", "c", "d", "e");
     want(a, 1_200);
@@ -356,8 +362,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A winner with fixed timeouts waits for a remaining promise as long as the default"
-          + " maximum timeout, and logs no warning")
+      "A new leader with fixed timeouts waits for an earlier leader's lengthened lease to"
+          + " expire, without logging a warning")
   void fixedCandidateWaitsForALongPromise() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     long end = a.nowNanos() + CEILING * MILLISECOND;
@@ -374,8 +380,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A follower's election timeout grows with the promise that its leader requests, up to"
-          + " the follower's own maximum timeout")
+      "A follower's election timeout grows with the lease duration that its leader requests,"
+          + " up to the follower's own maximum timeout")
   void followsTheLeadersPromise() {
     for (long promise : List.of(150L, 600L, CEILING, 3 * CEILING)) {
       MachineDriver a = started("a", "b", "c");
@@ -391,8 +397,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A member without a leader extends its election timeout as soon as its process"
-          + " stretches the timeouts")
+      "A member without a leader extends its running election timeout as soon as its process"
+          + " switches to longer timeouts")
   void postponesTheFirstTimeout() {
     MachineDriver a = started("a", "b", "c").pass(100);
     want(a, CEILING);
@@ -410,8 +416,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A heartbeat with a shorter promise shortens a follower's timeout at once, but does"
-          + " not revoke an earlier, longer promise")
+      "A heartbeat that requests a shorter lease shortens a follower's timeout at once, but"
+          + " does not revoke an earlier, longer lease")
   void followerShrinks() {
     MachineDriver a = started("a", "b", "c");
     a.heartbeat("b", 1, CEILING);
@@ -422,8 +428,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A follower's reply waits for the disk if the heartbeat asks for a longer promise"
-          + " than is stored, but not otherwise")
+      "A follower delays a heartbeat reply for a disk write only if the heartbeat requests a"
+          + " longer lease than the stored duration")
   void onlyTheLongerPromiseWaits() {
     MachineDriver a = started("a", "b", "c");
     a.heartbeat("b", 1, 150);
@@ -453,8 +459,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A follower with fixed timeouts refuses its leader's request for a long promise, and"
-          + " logs no warning")
+      "A follower with fixed timeouts refuses its leader's request for a long lease without"
+          + " logging a warning")
   void fixedFollowerRefusesQuietly() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     assertEquals(Verdict.IMPLAUSIBLE, a.heartbeat("b", 1, 1_200).header().verdict());
@@ -465,8 +471,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A member with fixed timeouts refuses a candidate's request for a long promise, and"
-          + " warns only once")
+      "A member with fixed timeouts refuses a candidate's request for a long lease, and warns"
+          + " only once")
   void fixedVoterWarnsOnce() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     VoteRequest request =

@@ -38,7 +38,9 @@ class SuccessorTest {
   }
 
   @Test
-  @DisplayName("Thesis 4.2.3: the successor's vote requests carry the leader's release")
+  @DisplayName(
+      "Thesis 4.2.3: in a hand-over, the successor's vote requests state that the old leader"
+          + " has released its lease")
   void showsTheRelease() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -52,8 +54,8 @@ class SuccessorTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: the leader's release also voids the successor's own promise, so"
-          + " the successor is active at once")
+      "Design, section 4: the successor in a hand-over is active as soon as it is elected,"
+          + " because the old leader has released its lease")
   void needNotWait() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.timeoutNow("a", 1);
@@ -76,8 +78,8 @@ class SuccessorTest {
 
   @Test
   @DisplayName(
-      "Design, section 6: a follower refuses TimeoutNow unless it comes from the leader,"
-          + " with the leader's release for the current term")
+      "Design, section 6: a follower accepts TimeoutNow only from its leader, and only if it"
+          + " releases the lease of the current term")
   void notTheLeader() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -96,8 +98,8 @@ class SuccessorTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a repeated TimeoutNow is refused once the successor has begun the"
-          + " next term")
+      "Design, section 4: a successor refuses a duplicate TimeoutNow request once it has"
+          + " started the next term")
   void secondTimeoutNowChangesNothing() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.timeoutNow("a", 1);
@@ -108,8 +110,8 @@ class SuccessorTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 2: a voter honours only its current leader's release of the"
-          + " current term")
+      "Design, section 3 rule 2: a voter ignores a lease release in a vote request unless the"
+          + " release is from its current leader and term")
   void otherReleasesAreNotObeyed() {
     MachineDriver c = MachineDriver.following(3, "c", "a", "b");
 
@@ -123,8 +125,8 @@ class SuccessorTest {
 
   @Test
   @DisplayName(
-      "Design, section 4: a successor discards the release when it gets a heartbeat from"
-          + " another leader")
+      "Design, section 4: a successor discards the old leader's lease release when it receives"
+          + " a heartbeat from another leader")
   void releaseIsForgotten() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.timeoutNow("a", 1);

@@ -22,7 +22,8 @@ class TermTest {
 
   @Test
   @DisplayName(
-      "Raft 5.1: a candidate that gets a reply with a later term becomes a follower in that term")
+      "Raft 5.1: a candidate that receives a reply with a higher term becomes a follower in"
+          + " that term")
   void adoptsHigherTermOfReply() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     PeerRequest.VoteRequest request = a.lastCall("b", PeerRequest.VoteRequest.class);
@@ -36,8 +37,8 @@ class TermTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 1: a pre-candidate that is refused with a higher term later"
-          + " campaigns above that term, without adopting it first")
+      "Design, section 3 rule 1: a pre-candidate does not adopt a higher term from a refusal,"
+          + " but later campaigns above that term")
   void refusedPreVoteChangesNoTerm() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     PeerRequest.PreVoteRequest request = a.lastCall("b", PeerRequest.PreVoteRequest.class);
@@ -52,7 +53,7 @@ class TermTest {
   }
 
   @Test
-  @DisplayName("Raft 5.1: a request of a lower term is rejected")
+  @DisplayName("Raft 5.1: a node rejects a request whose term is lower than its own")
   void rejectsStaleRequests() {
     MachineDriver a = MachineDriver.restarted(5, Optional.of("b"), "a", "b", "c");
     a.pass(MachineDriver.MIN_ELECTION);

@@ -65,8 +65,8 @@ class VoteTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 2: a node casts no new vote in its current term, even if it"
-          + " has not voted in that term (section 5 rule 8)")
+      "Design, section 3 rule 2: a node that entered its current term without voting refuses"
+          + " to vote in that term (section 5 rule 8)")
   void noVoteInOwnTerm() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.pass(MachineDriver.MIN_ELECTION);
@@ -148,7 +148,7 @@ class VoteTest {
 
   @Test
   @DisplayName(
-      "Design, section 3 rule 5: a witness, which has priority 0, gets no vote or pre-vote")
+      "Design, section 3 rule 5: a voter refuses votes and pre-votes to a member with priority 0")
   void witnessIsNoCandidate() {
     MachineDriver a = MachineDriver.of("a", "b", "w:0");
 
@@ -157,8 +157,7 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 3 rule 5: a witness, which has priority 0, votes but never campaigns")
+  @DisplayName("Design, section 3 rule 5: a member with priority 0 votes but never campaigns")
   void witnessVotesAndNeverCampaigns() {
     MachineDriver w = MachineDriver.of("w:0", "a", "b");
 
@@ -199,8 +198,8 @@ class VoteTest {
 
   @Test
   @DisplayName(
-      "Design, section 5: an outdated voter judges a vote request by the candidate's newer"
-          + " configuration")
+      "Design, section 5: a voter with an outdated configuration evaluates a vote request"
+          + " against the candidate's newer configuration")
   void voterLearnsThatItIsOne() {
     MachineDriver a = MachineDriver.of("a:observer", "b", "c");
     Configuration newer = a.changed(3, 2, "a", "b", "c");

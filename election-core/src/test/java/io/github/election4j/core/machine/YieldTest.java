@@ -42,8 +42,8 @@ class YieldTest {
 
   @Test
   @DisplayName(
-      "With yieldAfter, a leader hands over to the member with the highest priority once"
-          + " that member has replied for long enough")
+      "A leader hands over to the highest-priority member once that member has replied"
+          + " continuously for the yieldAfter period")
   void handsOver() {
     MachineDriver a = leader(STEADY, "a:1", "b:2", "c:3");
 
@@ -57,8 +57,8 @@ class YieldTest {
 
   @Test
   @DisplayName(
-      "With yieldAfter, repeated heartbeats postpone the leader's timer only if no other"
-          + " member has a higher priority")
+      "With yieldAfter, the transport may postpone the leader's timer only if no other member"
+          + " has a higher priority")
   void looksAtAnswers() {
     MachineDriver preferred = leader(STEADY, "a:3", "b:2", "c:1");
     MachineDriver other = leader(STEADY, "a:1", "b:2", "c:3");
@@ -72,8 +72,8 @@ class YieldTest {
 
   @Test
   @DisplayName(
-      "With yieldAfter, a leader keeps leading while the preferred member replies only"
-          + " intermittently")
+      "With yieldAfter, a leader does not hand over to a higher-priority member that replies"
+          + " only intermittently")
   void flapping() {
     MachineDriver a = leader(STEADY, "a:2", "b:1", "c:3");
 
