@@ -51,8 +51,8 @@ class ApplicationsTest extends PlayedReplicas {
     "ac, 60, true, false"
   })
   @DisplayName(
-      "A replica joins the cluster of a listed process only if that process has run for the"
-          + " staleness time, or lists both of them")
+      "A replica joins a listed process's cluster only if the process is older than any stale"
+          + " lookup, or each lists both addresses")
   void joinsOnEvidence(String list, long uptime, boolean listsBoth, boolean joins) {
     listed = list;
     leads('b', ORIGIN, () -> details(-uptime * SECOND, listsBoth));
@@ -82,8 +82,8 @@ class ApplicationsTest extends PlayedReplicas {
   @ParameterizedTest
   @CsvSource({"60, true", "1, false"})
   @DisplayName(
-      "A replica derives the uptime of a peer from the peer's incarnation if the peer runs"
-          + " an older release that reports no uptime")
+      "A replica derives a peer's uptime from the peer's incarnation number if the peer's"
+          + " older version does not report an uptime")
   void joinsReleasedCluster(long uptime, boolean joins) {
     listed = "b";
     incarnation = wallMillis() - uptime * 1_000;
@@ -129,8 +129,8 @@ class ApplicationsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica bootstraps without a new process whose address has been dropped from the"
-          + " replica list")
+      "A replica leaves a newly started process out of the bootstrap once its address has been"
+          + " dropped from the replica list")
   void foundsWithoutDroppedAddress() {
     listed = "ab";
     search(20);
@@ -177,8 +177,8 @@ class ApplicationsTest extends PlayedReplicas {
   @ParameterizedTest
   @CsvSource({"abcz, true", "abc, false"})
   @DisplayName(
-      "A leading replica gives up its cluster for another cluster only if the other"
-          + " leader's address is still on the replica list")
+      "A leading replica abandons its cluster for a second cluster only if the second leader's"
+          + " address is still on the replica list")
   void yieldsToOwnCluster(String later, boolean resigns) {
     listed = "abcz";
     pass(2, time -> leading("abc", "bc", time));
@@ -196,8 +196,8 @@ class ApplicationsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica that becomes the leader does not contact addresses that were listed only"
-          + " when it started")
+      "A replica that becomes the leader does not contact addresses that have left the replica"
+          + " list since the replica started")
   void forgetsFirstList() {
     listed = "abcz";
     search(1);
@@ -230,8 +230,8 @@ class ApplicationsTest extends PlayedReplicas {
     "a, true, false"
   })
   @DisplayName(
-      "A replica leaves its cluster only if it and its leader are missing from each other's"
-          + " lists, and warns when the leader omits it")
+      "A replica leaves its cluster only if the replica and its leader are both missing from"
+          + " each other's replica lists")
   void leavesOtherCluster(String list, boolean unlisted, boolean leaves) {
     listed = list;
     leads('b', ORIGIN, () -> details(-HOUR, false));
@@ -249,8 +249,8 @@ class ApplicationsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica stays in its cluster if the leader whose list omitted it has ended before"
-          + " the replica's own lookup")
+      "A replica stays in its cluster if the leader that reported it as unlisted has stopped"
+          + " before the replica checks its own list")
   void staysAfterLeaderHasEnded() {
     listed = "abc";
     leads('b', ORIGIN, () -> details(-HOUR, false));

@@ -57,8 +57,8 @@ class OutagesTest extends PlayedReplicas {
     "abc, bc, a"
   })
   @DisplayName(
-      "When a leading replica closes, the other voters keep their votes, unless all of them"
-          + " are closing too")
+      "When a leading replica closes, the other voters remain voters, unless all of them are"
+          + " closing too")
   void keepsOtherVoters(String members, String closing, String wanted) {
     listed = members.toLowerCase(Locale.ROOT);
     closing.chars().forEach(letter -> member((char) letter, Report.State.LEAVING, 0));
@@ -115,7 +115,7 @@ class OutagesTest extends PlayedReplicas {
   @ParameterizedTest
   @CsvSource({"ab, Run at least three replicas.", "abc, Start the missing replicas."})
   @DisplayName(
-      "The warning that a crash could end the cluster advises running more replicas only if"
+      "The warning that one more crash could leave no leader advises adding replicas only if"
           + " fewer than three are listed")
   void advisesMoreReplicas(String list, String advice) {
     listed = list;
@@ -162,8 +162,8 @@ class OutagesTest extends PlayedReplicas {
     "SUPPLIER, make the supplier"
   })
   @DisplayName(
-      "A waiting replica reports each silent address with the reason, and the remedy for"
-          + " its kind of replica list")
+      "A waiting replica reports why each address is unreachable, and suggests a remedy that"
+          + " suits the type of replica list")
   void namesWayOut(ReplicaSettings.Source source, String wayOut) {
     policy = policy(source, 1);
     listed = "abc";
@@ -177,8 +177,8 @@ class OutagesTest extends PlayedReplicas {
   @ParameterizedTest
   @CsvSource({"UNLISTED, true", "NONE, false"})
   @DisplayName(
-      "A replica that waits to be admitted mentions the leader's list as the cause only if"
-          + " the leader has reported it as unlisted")
+      "A replica waiting to join cites the leader's replica list as the cause only if the"
+          + " leader has reported the replica as unlisted")
   void namesObstacle(Inquiry.Notice notice, boolean blamesList) {
     listed = "b";
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
@@ -222,8 +222,8 @@ class OutagesTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica does not join a cluster before its replica list includes a member, even if"
-          + " a leader running preview 5 invites it")
+      "A replica does not join a cluster until its replica list includes a member, even if a"
+          + " leader on preview release 5 invites it")
   void waitsForList() {
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
     PreVoteRequest plain =
@@ -239,7 +239,7 @@ class OutagesTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica does not join a cluster on the evidence of a preview 5 member that joined"
+      "A replica does not join a cluster through a member on preview release 5 that joined"
           + " without checking its own replica list")
   void ignoresUnconfirmedMember() {
     listed = "ab";
@@ -257,8 +257,8 @@ class OutagesTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A waiting replica's message distinguishes a differently spelled address, an unknown"
-          + " host and a refused connection")
+      "A waiting replica's status message distinguishes a differently spelled address, an"
+          + " unknown host and a refused connection")
   void namesEachReason() {
     policy = policy(ReplicaSettings.Source.FIXED_LIST, 1);
     listed = "abcd";

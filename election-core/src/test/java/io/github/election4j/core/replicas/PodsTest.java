@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pod of the process at {@code b} has the UID {@code b1}. {@code b0} is an earlier pod. */
-@DisplayName("Replicas with a list of pods")
+@DisplayName("Replicas that find each other by listing Kubernetes pods")
 class PodsTest extends PlayedReplicas {
 
   private Optional<String> failure = Optional.empty();
@@ -88,7 +88,8 @@ class PodsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica with a list of pods bootstraps a cluster after waiting for the longest lease")
+      "A replica that uses a pod list bootstraps a cluster only after waiting for the longest"
+          + " possible lease to expire")
   void bootstraps() {
     listed = "a1 b1";
     runs("b1", Optional.empty());
@@ -128,7 +129,8 @@ class PodsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica with a list of pods joins a cluster whose replicas have another kind of list")
+      "A replica that uses a pod list can join a cluster whose members use another type of"
+          + " replica list")
   void joinsDuringUpdate() {
     listed = "a1 b1";
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
@@ -138,8 +140,8 @@ class PodsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica does not bootstrap a cluster while a different pod than the listed pod"
-          + " replies at a listed address")
+      "A replica does not bootstrap a cluster while the pod that replies at a listed address"
+          + " is not the listed pod")
   void foundsWithoutStranger() {
     listed = "a1 b0";
     runs("b1", Optional.empty());
@@ -150,7 +152,7 @@ class PodsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"a1 b1, aB", "a1 b0, ''", "a1, ''"})
-  @DisplayName("A leader with a list of pods admits only the pods that are on the list")
+  @DisplayName("A leader that uses a pod list admits only the pods that are on the list")
   void admits(String pods, String wanted) {
     listed = pods;
     runs("b1", Optional.empty());
@@ -166,8 +168,8 @@ class PodsTest extends PlayedReplicas {
   @ParameterizedTest
   @CsvSource({"true, aB", "false, ''"})
   @DisplayName(
-      "While a leader's lookups fail, it admits a pod only if that pod's own list includes"
-          + " both of them")
+      "While a leader's pod lookups fail, it admits a pod only if that pod's own list includes"
+          + " both the pod and the leader")
   void admitsWithoutList(boolean listsBoth, String wanted) {
     failure = Optional.of("403");
     reports(
@@ -189,7 +191,7 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica contacts no other replica until the list of pods includes its own pod")
+  @DisplayName("A replica does not contact other replicas until the pod list includes its own pod")
   void isSilentWithoutOwnPod() {
     listed = "b1 c1";
     search(5);
@@ -210,8 +212,8 @@ class PodsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "If the list of pods has a replica's pod at a different address, the replica reports"
-          + " that address")
+      "If the pod list shows a replica's own pod at a different address, the replica reports"
+          + " the listed address")
   void saysWhereItsPodIs() {
     review(without(Configuration.NONE));
     policy.onListed(
@@ -225,8 +227,8 @@ class PodsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "Before the first reply of the API server, a replica reports that it is waiting, and"
-          + " does not report a wrong selector")
+      "Until the Kubernetes API server first replies, a replica reports that it is waiting for"
+          + " the server, not that the selector is wrong")
   void waitsForFirstAnswer() {
     String text =
         policy.review(without(Configuration.NONE), false, wallMillis(), now).progress().text();
@@ -252,8 +254,7 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A replica does not join a cluster while the lookups of its pods fail, and warns only once")
+  @DisplayName("A replica does not join a cluster while its pod lookups fail, and warns only once")
   void waitsForApiServer() {
     failure = Optional.of("the API server refuses");
     runs("b1", Optional.of(member('b')));
@@ -271,7 +272,8 @@ class PodsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A closing leader ends the grace period of its jobs as soon as its pod is no longer listed")
+      "A closing leader cancels the grace period of its running jobs as soon as its pod is no"
+          + " longer listed")
   void closesWithoutPod() {
     listed = "a1";
     policy.leave();
@@ -285,7 +287,7 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A leader gives up its cluster and starts again when its pod is no longer listed")
+  @DisplayName("A leader resigns and restarts as a new member when its pod is no longer listed")
   void leavesWithoutPod() {
     listed = "a1";
     pass(1, time -> leading("a", "", time));
@@ -299,7 +301,8 @@ class PodsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "An idle leader lists the pods three times a minute, and at once when a new pod contacts it")
+      "An idle leader fetches the pod list three times a minute, and immediately when a new"
+          + " pod contacts it")
   void restsAsLeader() {
     listed = "a1 b1 c1";
     pass(65, time -> leading("abc", "bc", time));
@@ -310,7 +313,7 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A leader without other members lists the pods once a second")
+  @DisplayName("A leader without other members fetches the pod list once a second")
   void doesNotRestAlone() {
     listed = "a1";
     pass(60, time -> leading("a", "", time));
@@ -320,8 +323,8 @@ class PodsTest extends PlayedReplicas {
   @ParameterizedTest
   @CsvSource({"9, a1, 10", "24, a1, 4", "99, a1, 1", "99, a0, 5"})
   @DisplayName(
-      "A replica lists the pods less often the more pods there are, but retries sooner"
-          + " while its own pod is missing")
+      "A replica fetches the pod list less often as the list grows, but retries sooner while"
+          + " its own pod is missing")
   void slowsDownWithSize(int others, String own, long requests) {
     listed =
         IntStream.range(0, others)
@@ -333,8 +336,8 @@ class PodsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica whose pod is listed late does not count as stalled at once, but only after"
-          + " a further wait")
+      "A replica whose pod appears late in the pod list waits a few more seconds for a leader"
+          + " before it reports being stalled")
   void isNotStalledWhenListedLate() {
     listed = "b1";
     search(20);
@@ -387,8 +390,8 @@ class PodsTest extends PlayedReplicas {
     "abc, bc, 503, 30, '', ''"
   })
   @DisplayName(
-      "A leader hands over if the API server refuses its token for two seconds and another"
-          + " member can lead")
+      "A leader hands over if the Kubernetes API server rejects its token for two seconds and"
+          + " another member can lead")
   void handsOverWithoutToken(
       String members,
       String answering,
@@ -405,8 +408,8 @@ class PodsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A leader hands over if its lookups fail and it is missing from the list of a replica"
-          + " that asks to join")
+      "A leader hands over if its pod lookups fail and it is missing from the pod list of a"
+          + " replica that asks to join")
   void handsOverForApplicant() {
     failure = Optional.of("503");
     reports(
@@ -428,8 +431,8 @@ class PodsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "After a lookup has failed slowly, a replica waits more than twice as long for the"
-          + " next lookup before it retries")
+      "After a slow lookup has failed, a replica allows the next lookup more than twice as"
+          + " much time before it retries")
   void outlastsGrowingDeadline() {
     NodeStatus outside = without(Configuration.NONE);
     Decision unused = policy.review(outside, false, wallMillis(), now);
@@ -445,8 +448,8 @@ class PodsTest extends PlayedReplicas {
   @ParameterizedTest
   @CsvSource({"abc, a1 b1 c1, 1", "abc, a1 b1 c0 c1, 1", "Abc, a1 b1 c1, 0"})
   @DisplayName(
-      "A voting follower lists the pods once to get the pod names of new members, and an"
-          + " observer does not list them")
+      "A voting follower fetches the pod list once to learn the pod names of new members, but"
+          + " an observer does not fetch it")
   void restsAsFollower(String members, String pods, long requests) {
     listed = pods;
     pass(600, time -> following('b', members));
@@ -456,8 +459,8 @@ class PodsTest extends PlayedReplicas {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @DisplayName(
-      "A replica backs off to six lookups of the pods per minute while its bootstrap is"
-          + " blocked or its lookups fail")
+      "A replica backs off to six pod lookups per minute while its bootstrap is blocked or its"
+          + " lookups fail")
   void backsOff(boolean fails) {
     listed = "a1 b1";
     search(1);
@@ -475,8 +478,8 @@ class PodsTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica forgets the name of a pod that is not a member, and keeps no pod name for"
-          + " an address with two pods")
+      "A replica in a cluster keeps pod names only for members, and never keeps a name for an"
+          + " address that two pods share")
   void knowsNames() {
     listed = "a1 b1 c0 c1 d1";
     search(1);

@@ -27,13 +27,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Design, section 8 rules 2 to 5. */
-@DisplayName("The policy of a replica")
+@DisplayName("A replica's decisions to bootstrap, join or leave a cluster")
 class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica bootstraps a cluster with all listed processes, and only after the"
-          + " staleness time has passed")
+      "A replica bootstraps a cluster with all listed processes, but only after waiting for as"
+          + " long as the replica list can be stale")
   void bootstraps() {
     listed = "ab";
     reports('b', Report.State.EMPTY, Optional.empty());
@@ -46,8 +46,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica bootstraps a cluster only with a lookup that began after every founder had"
-          + " reported being empty")
+      "A replica bootstraps only from a lookup that began after every initial member had"
+          + " reported that it has no cluster")
   void looksUpAgain() {
     listed = "ab";
     reports('b', Report.State.STARTING, Optional.empty());
@@ -84,8 +84,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica waits for its own staleness time before a bootstrap, even if a founder"
-          + " with a shorter staleness reports being empty")
+      "A replica applies its own staleness setting to the bootstrap delay, even if a peer with"
+          + " a shorter setting is ready sooner")
   void waitsForAll() {
     listed = "ab";
     search(30);
@@ -104,8 +104,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "If a founder reports no uptime, the proposing replica measures that founder's"
-          + " bootstrap delay itself")
+      "If a peer does not report its uptime, the replica that proposes the bootstrap times the"
+          + " peer's bootstrap delay itself")
   void timesReleasedFounder() {
     listed = "ab";
     search(30);
@@ -119,7 +119,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica neither proposes nor accepts a bootstrap with fewer founders than minimumFounders")
+      "A replica neither proposes nor accepts a bootstrap with fewer initial members than the"
+          + " minimumFounders setting")
   void needsFounders() {
     policy = policy(ReplicaSettings.Source.DNS_NAME, 3);
     listed = "ab";
@@ -164,8 +165,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
     "-1, 0, aB, -1"
   })
   @DisplayName(
-      "A replica derives the first term from the median of the founders' wall clocks, and"
-          + " warns if the clocks differ")
+      "A replica derives the first term from the median of the initial members' wall clocks,"
+          + " and warns if the clocks differ")
   void takesMedianClock(long ofB, long ofC, String founders, long median) {
     listed = "abc";
     long hourMillis = 3_600_000;
@@ -196,8 +197,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica accepts a bootstrap proposal only after it has received the wall-clock"
-          + " times of two other founders")
+      "A replica accepts a bootstrap proposal only after it has received the wall-clock times"
+          + " of two other initial members")
   void needsClocks() {
     listed = "abc";
     Configuration proposal = cluster("abc").withId(ConfigurationId.FIRST);
@@ -228,8 +229,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica counts as stalled if it has no leader after the bootstrap delay, and at"
-          + " once if the cluster is full")
+      "A replica reports being stalled if it still has no leader after the bootstrap delay, or"
+          + " immediately if the cluster is full")
   void stalls() {
     listed = "b";
     search(30);
@@ -264,8 +265,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "If the lookup results may be truncated, an omitted address still blocks the"
-          + " bootstrap for the staleness time")
+      "If lookup results may be truncated, a silent address that a lookup omits still blocks"
+          + " the bootstrap for a while")
   void remembersPartialAnswers() {
     "bcdefgh"
         .chars()
@@ -282,8 +283,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "After a silent address is dropped from the replica list, a replica waits only for"
-          + " the longest lease before it bootstraps")
+      "After a silent address leaves the replica list, a replica bootstraps as soon as the"
+          + " longest possible lease has expired")
   void waitsForLeaseOfDroppedAddress() {
     listed = "ab";
     search(20);
@@ -300,8 +301,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "After failed lookups, the lease wait before a bootstrap counts from the first lookup"
-          + " that omits the silent address")
+      "After failed lookups, a replica measures its wait for a silent peer's lease from the"
+          + " first lookup that omits the peer")
   void waitsForLeaseAfterOutage() {
     listed = "ab";
     search(20);
@@ -316,8 +317,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica waits for the longest lease after its first lookup before it bootstraps,"
-          + " because a leader may just have ended")
+      "A replica waits for the longest possible lease after its first lookup before it"
+          + " bootstraps, in case a leader has just stopped")
   void waitsForLeaseAfterFirstAnswer() {
     search(20);
     listed = "a";
@@ -329,8 +330,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "An address that was dropped from the replica list still blocks a bootstrap if its"
-          + " process replies and has a cluster")
+      "A process that has left the replica list still blocks a bootstrap if it replies that it"
+          + " belongs to a cluster")
   void keepsDroppedAddressThatAnswers() {
     reports(
         'b', Report.State.IN_CLUSTER, ORIGIN - 1, Optional.empty(), () -> details(-HOUR, false));
@@ -357,8 +358,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A replica does not flood an unlisted leader that refuses connections with requests,"
-          + " however often the policy is evaluated")
+      "A replica limits its retries to an unlisted leader that refuses connections, however"
+          + " often ReplicaPolicy.review() is called")
   void doesNotSpin() {
     listed = "ab";
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('z')));
@@ -388,8 +389,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
   })
   @Tag("thorough")
   @DisplayName(
-      "A leading replica keeps an odd number of live voters, and does not shrink the"
-          + " cluster to a minority because of a lookup")
+      "A leading replica keeps an odd number of live voters, and never shrinks the cluster to"
+          + " a minority because a lookup omits members")
   void keepsMembers(String members, String answering, String list, String wanted) {
     listed = list;
 
@@ -401,8 +402,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
   @ParameterizedTest
   @CsvSource({"a, true", "abc, false", "ab, false", "'', false", "x, false"})
   @DisplayName(
-      "A replica without a leader starts again only if its list includes the replica itself"
-          + " but omits most of the voters")
+      "A replica without a leader restarts as a new member only if its replica list includes"
+          + " itself but omits most of the voters")
   void startsAgain(String list, boolean restarts) {
     listed = list;
 
@@ -429,8 +430,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "The first leader of replicas resigns and starts again if a founder prevents it from"
-          + " becoming active")
+      "The first leader of a replica cluster resigns and restarts as a new member if an"
+          + " initial member prevents it from becoming active")
   void givesUpFounding() {
     listed = "ab";
     Configuration first =
@@ -468,7 +469,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica's policy takes no action while the replica follows a leader")
+  @DisplayName("ReplicaPolicy.review() returns no actions while the replica follows a leader")
   void isIdle() {
     NodeStatus following = following('b', "abc");
     Decision decision = policy.review(following, false, 0, now);
@@ -479,8 +480,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A closing replica finishes closing without being removed if the leader has a"
-          + " majority without that replica")
+      "A closing replica does not wait to be removed from the cluster if the leader has a"
+          + " majority without it")
   void leavesBusyLeader() {
     listed = "abc";
     reports('b', Report.State.LEAVING, Optional.of(member('b')));
@@ -511,8 +512,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "A leader that gives up its cluster for another cluster ends the grace period of its"
-          + " jobs at once")
+      "A leader that abandons its cluster for another cluster immediately cancels the grace"
+          + " period of its running jobs")
   void yieldsWithoutGrace() {
     listed = "ab";
     pass(20, time -> leading("a", "", time));

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The details in a replica's report")
+@DisplayName("The encoding of ReportDetails")
 class ReportDetailsTest {
 
   @ParameterizedTest
@@ -26,8 +26,8 @@ class ReportDetailsTest {
     "9000.80.3.77.6f1c-0a.more.fields, 6f1c-0a"
   })
   @DisplayName(
-      "The details in a replica's report are decoded in the documented format, even with"
-          + " fields and flags from a later release")
+      "ReportDetails.decode() parses the documented format, and ignores fields and flags that"
+          + " a later release adds")
   void areRead(String text, String podUid) {
     ReportDetails details =
         new ReportDetails(
@@ -40,9 +40,7 @@ class ReportDetailsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a", "1.2", "1.-2.0.0", "9999999999999.0.0.0"})
-  @DisplayName(
-      "Decoding the details in a replica's report returns an empty result if the string is"
-          + " malformed")
+  @DisplayName("ReportDetails.decode() returns an empty Optional for a malformed string")
   void areAbsent(String text) {
     assertEquals(Optional.empty(), ReportDetails.decode(new LeaderHint(1, text)));
   }

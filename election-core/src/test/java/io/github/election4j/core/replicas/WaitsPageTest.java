@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The manual's table of waits")
+@DisplayName("The table of waiting times in the manual")
 class WaitsPageTest {
 
   private static final Path PAGE = Path.of("..", "module-info-docs", "reference/settings.md");
@@ -34,7 +34,8 @@ class WaitsPageTest {
           defaults.settings(), StartOptions.DEFAULTS.withStretchUpTo(defaults.stretchUpTo()));
 
   @Test
-  @DisplayName("The manual's table of waits lists the actual default waits before a bootstrap")
+  @DisplayName(
+      "The waiting times that the manual lists for a bootstrap match the defaults in the code")
   void bootstrap() throws IOException {
     Times current = replica(Duration.ZERO);
     Times stale = replica(ReplicaList.of(List::of).staleness());
@@ -46,7 +47,9 @@ class WaitsPageTest {
   }
 
   @Test
-  @DisplayName("The manual's table of waits lists the actual default waits during a close")
+  @DisplayName(
+      "The waiting times that the manual lists for closing a replica match the defaults in the"
+          + " code")
   void close() throws IOException {
     long leaveNanos = machine.longestFailoverNanos();
     long closeNanos = defaults.settings().handOver().closeTimeout().toNanos();

@@ -37,8 +37,8 @@ class OutageRisksTest {
     "112, 123, true, none"
   })
   @DisplayName(
-      "A majority of voters on one node or in one address range is reported as a risk, but"
-          + " only zones count if zones are configured")
+      "A majority of voters in one zone is reported as a risk, as is a majority on one node or"
+          + " address range if no zones are configured")
   void countsBoth(String subnets, String zones, boolean named, String expected) {
     List<ConfigurationMember> voters = new ArrayList<>();
     for (int index = 0; index < 3; index++) {

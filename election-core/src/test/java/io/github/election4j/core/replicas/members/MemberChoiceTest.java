@@ -64,7 +64,7 @@ class MemberChoiceTest {
   @ParameterizedTest
   @MethodSource("scripts")
   @DisplayName(
-      "The leader's choice of members and voters matches the results recorded in each script")
+      "The members and voters that a leader chooses match the expected results in each test script")
   void follows(Path script) throws IOException {
     List<String> lines = new ArrayList<>();
     for (String line : Files.readAllLines(script)) {

@@ -43,8 +43,8 @@ class VoterSpreadTest {
   @ParameterizedTest
   @MethodSource("forms")
   @DisplayName(
-      "Five voters are spread over three nodes with at most two on each node, for every"
-          + " address format")
+      "Five voters are spread over three Kubernetes nodes with at most two on each node, for"
+          + " every address format")
   void areSpread(String form) {
     assertSpread(form, 4);
   }
@@ -53,8 +53,8 @@ class VoterSpreadTest {
   @MethodSource("forms")
   @Tag("thorough")
   @DisplayName(
-      "Five voters are spread over three nodes with at most two on each node, in 50 random"
-          + " clusters per address format")
+      "Five voters are spread over three Kubernetes nodes with at most two on each node, in 50"
+          + " random clusters per address format")
   void areSpreadInManyClusters(String form) {
     assertSpread(form, 50);
   }
@@ -80,7 +80,8 @@ class VoterSpreadTest {
 
   @Test
   @DisplayName(
-      "The first replicas become the voters if their addresses do not indicate different locations")
+      "Replicas are chosen as voters in list order if their addresses do not indicate"
+          + " different locations")
   void areFirst() {
     List<VoterChoice.Candidate> all =
         founders(List.of("127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3", "127.0.0.1:4"));
@@ -130,7 +131,7 @@ class VoterSpreadTest {
         "999.1.1.1:1",
         "http://a:1/b"
       })
-  @DisplayName("A location can be derived from any address, even a malformed address")
+  @DisplayName("Location.of() returns a location for any address, even a malformed address")
   void haveLocations(String address) {
     assertTrue(Location.of(address, 0).range().size() > 1);
   }
