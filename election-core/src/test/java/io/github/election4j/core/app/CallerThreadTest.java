@@ -19,7 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@DisplayName("Interrupts of a caller's thread that runs a task")
+@DisplayName("Interrupt handling for a task that runs on its caller's thread")
 @Isolated(
     "its two threads spin for each other, which takes seconds if other tests need the processors")
 class CallerThreadTest {
@@ -40,8 +40,8 @@ class CallerThreadTest {
 
   @Test
   @DisplayName(
-      "A caller's thread that was interrupted before its run was interrupted stays interrupted"
-          + " after the run")
+      "If a caller's thread was already interrupted before the library interrupts its task, the"
+          + " interrupt status is preserved")
   void foreignInterrupt() {
     Borrowed run = borrow();
     Thread.currentThread().interrupt();
@@ -52,8 +52,8 @@ class CallerThreadTest {
 
   @Test
   @DisplayName(
-      "If two nested runs on a caller's thread are both interrupted, the interrupt is cleared only"
-          + " when the outer run ends")
+      "If two nested tasks on a caller's thread are both interrupted, the interrupt status is"
+          + " cleared only when the outer task returns")
   void nested() {
     for (boolean innerFirst : new boolean[] {true, false}) {
       Borrowed outer = borrow();
@@ -69,8 +69,8 @@ class CallerThreadTest {
 
   @Test
   @DisplayName(
-      "If only the inner of two nested runs is interrupted, the interrupt is cleared when the inner"
-          + " run ends")
+      "If only the inner of two nested tasks is interrupted, the interrupt status is cleared when"
+          + " the inner task returns")
   void innerAlone() {
     Borrowed outer = borrow();
     Borrowed inner = borrow();
@@ -82,8 +82,7 @@ class CallerThreadTest {
 
   @Test
   @DisplayName(
-      "A caller's thread is never left interrupted after its run has ended, even if the interrupt"
-          + " races with the end")
+      "Interrupting a task just as it returns never leaves the caller's thread interrupted")
   void race() throws InterruptedException {
     BlockingQueue<Borrowed> runs = new LinkedTransferQueue<>();
     AtomicInteger taken = new AtomicInteger();

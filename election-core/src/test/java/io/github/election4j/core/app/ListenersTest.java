@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A listener")
+@DisplayName("Delivery of events to listeners")
 class ListenersTest {
 
   private static final Stopped LAST = new Stopped(9, Optional.empty());
@@ -180,8 +180,8 @@ class ListenersTest {
 
   @Test
   @DisplayName(
-      "A slow listener receives the number of dropped events, and still receives every gain and"
-          + " loss of the leadership")
+      "A slow listener is notified of the number of dropped events, and still receives every"
+          + " LeadershipGained and LeadershipLost")
   void bounded() {
     CountDownLatch release = new CountDownLatch(1);
     Recorder told = heldBackBy(release);

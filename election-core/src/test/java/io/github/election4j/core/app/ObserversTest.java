@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("An observer")
+@DisplayName("Delivery of observations to an ElectionObserver")
 @ParameterizedClass(name = "own thread: {0}")
 @ValueSource(booleans = {true, false})
 class ObserversTest {
@@ -104,8 +104,8 @@ class ObserversTest {
 
   @Test
   @DisplayName(
-      "An observer is created for its member, receives all observations in order, and is closed"
-          + " after the final event")
+      "An ElectionObserver receives all observations of its member in order, and is closed after"
+          + " the final event")
   void inOrder() {
     begin(observed);
     List<Observation> all = LongStream.range(0, 100).mapToObj(ObserversTest::write).toList();
@@ -122,8 +122,8 @@ class ObserversTest {
 
   @Test
   @DisplayName(
-      "An observer receives all observations even if other observers cannot be created, hang or"
-          + " throw")
+      "An ElectionObserver receives all observations even if other observers hang, throw or cannot"
+          + " be created")
   void amongOthers() {
     CountDownLatch release = new CountDownLatch(1);
     ElectionObserver throwing =
@@ -150,8 +150,8 @@ class ObserversTest {
 
   @Test
   @DisplayName(
-      "A slow observer receives the number of dropped observations, and still receives the gain and"
-          + " loss of the leadership")
+      "A slow ElectionObserver is notified of the number of dropped observations, and still"
+          + " receives leadership gains and losses")
   void leftOut() {
     CountDownLatch release = new CountDownLatch(1);
     begin(
@@ -176,7 +176,8 @@ class ObserversTest {
   }
 
   @Test
-  @DisplayName("A member without observers starts no observer thread")
+  @DisplayName(
+      "A member without an ElectionObserver does not start a thread for delivering observations")
   void none() {
     begin();
     observers.observe(write(1));
@@ -185,8 +186,7 @@ class ObserversTest {
 
   @Test
   @DisplayName(
-      "An observer that closes its own election does not block that close, and is closed"
-          + " afterwards")
+      "An ElectionObserver can close its own election without a deadlock, and is closed afterwards")
   void closesItsElection() {
     begin(
         election -> {

@@ -90,8 +90,8 @@ class CloseSequenceTest {
 
   @Test
   @DisplayName(
-      "A closing leader waits for its task to end, even if a leadership transfer is in"
-          + " progress and is then refused")
+      "A closing leader waits for its task to finish, even if a pending leadership transfer fails"
+          + " during the close")
   void refusedTransfer() {
     // The transfer waits for the write of a new configuration, which c then does not confirm.
     VirtualMember a = member("a");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The timer of an election")
+@DisplayName("The election timer")
 class ElectionTimerTest {
 
   private static final long MILLI = 1_000_000;
@@ -73,7 +73,8 @@ class ElectionTimerTest {
 
   @Test
   @DisplayName(
-      "A late election timer lets other work run once before it fires, and reports how late it is")
+      "An overdue election timer yields once to other pending work before it fires, and reports"
+          + " its delay")
   void late() {
     timer.set(0);
     platform.pause(Duration.ofSeconds(1));
@@ -141,8 +142,8 @@ class ElectionTimerTest {
 
   @Test
   @DisplayName(
-      "The election timer checks a distant deadline just after the last heartbeat time"
-          + " before it, and again at the deadline")
+      "The election timer wakes up shortly after the last heartbeat time before a distant"
+          + " deadline, and again at the deadline")
   void checkTime() {
     long interval = 50 * MILLI;
     assertEquals(160 * MILLI, ElectionTimer.checkTime(199 * MILLI, 0, interval));

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Design, section 4 rule 10, Validity. The first lease ends at 100, and its renewal at 200. */
-@DisplayName("A published lease")
+@DisplayName("Expiry of a lease that other threads read")
 class ExpiredLeaseTest {
 
   enum Reader {
@@ -87,8 +87,8 @@ class ExpiredLeaseTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName(
-      "A lease that a reader has seen expire is not renewed, even by a heartbeat"
-          + " confirmation that arrived in time")
+      "Once a thread has seen the lease as expired, even a heartbeat confirmation that arrived in"
+          + " time does not renew the lease")
   void lateConfirmation(Reader reader) {
     expireFor(reader);
     view.renew(first, leading(1, 200), 99);
@@ -98,8 +98,8 @@ class ExpiredLeaseTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName(
-      "A lease that a reader has seen expire is not renewed, even by state machine steps"
-          + " that began in time")
+      "Once a thread has seen the lease as expired, even a state machine step that began before"
+          + " the expiry does not renew the lease")
   void lateSteps(Reader reader) {
     expireFor(reader);
     view.publish(leading(1, 150));
@@ -109,7 +109,9 @@ class ExpiredLeaseTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("A lease that a reader has seen expire does not affect the lease of the next term")
+  @DisplayName(
+      "The lease of a new term is valid even if a thread has seen the lease of the previous term"
+          + " as expired")
   void nextTerm(Reader reader) {
     expireFor(reader);
     view.publish(leading(2, 150));
@@ -120,7 +122,9 @@ class ExpiredLeaseTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("A lease that was renewed while a reader was paused is valid for that reader")
+  @DisplayName(
+      "A thread that pauses while checking the lease sees a valid lease if the lease was renewed"
+          + " during the pause")
   void pausedReader(Reader reader) {
     clock.pause =
         () -> {

@@ -39,8 +39,8 @@ class FirstTermTest {
 
   @Test
   @DisplayName(
-      "If the first term is taken from the clock, a cluster that is created later has a"
-          + " higher first term")
+      "If the first term is derived from the clock, a cluster that is created later starts with a"
+          + " higher term")
   void rises() {
     long first = bootstrap(true, Duration.ZERO);
 

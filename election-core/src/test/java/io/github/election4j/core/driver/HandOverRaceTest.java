@@ -11,14 +11,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@DisplayName("A run that starts on one thread while another thread hands over")
+@DisplayName("The race between the start of a job and a hand-over")
 @Isolated("its threads spin, which can cost the members of other tests their leases")
 class HandOverRaceTest {
 
   @Test
   @DisplayName(
-      "A run that starts during a hand-over on another thread either delays the release or"
-          + " does not execute (design, section 4 rule 17)")
+      "A job that starts concurrently with a hand-over either delays the lease release or does not"
+          + " run (design, section 4 rule 17)")
   void isFoundOrDoesNotStart() {
     assertEquals(Optional.empty(), new HandOverRace().apply(1_000));
   }

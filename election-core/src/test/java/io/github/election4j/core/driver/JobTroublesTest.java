@@ -141,8 +141,8 @@ class JobTroublesTest {
 
   @Test
   @DisplayName(
-      "A job is reported as failing while its schedule function throws, and runs when the"
-          + " function works again")
+      "A job is reported as failing while its schedule function throws, and runs again once the"
+          + " function stops throwing")
   void functionThrows() {
     AtomicBoolean broken = new AtomicBoolean(true);
     work.schedule(
@@ -175,8 +175,8 @@ class JobTroublesTest {
 
   @Test
   @DisplayName(
-      "A running job is interrupted at once if the leader ends the grace period of a"
-          + " hand-over early")
+      "A running job is interrupted immediately if the leader cancels the remaining grace period"
+          + " during a hand-over")
   void noGrace() {
     work.schedule("report", OFTEN, run -> finish.acquire());
     member.lead(1);
@@ -191,7 +191,9 @@ class JobTroublesTest {
   }
 
   @Test
-  @DisplayName("A new leader that finds 600 unfinished runs says that 100 of them are not logged")
+  @DisplayName(
+      "A new leader that finds 600 unfinished job runs summarizes 100 of them in one log line"
+          + " instead of logging each run")
   void manyUnfinishedRuns() {
     AtomicInteger started = new AtomicInteger();
     for (int job = 0; job < 600; job++) {
@@ -225,7 +227,8 @@ class JobTroublesTest {
 
   @Test
   @DisplayName(
-      "With atLeastOnceWithin, a run that gets no thread is logged as a failure and repeated")
+      "With atLeastOnceWithin(), a job run for which no thread can be started is recorded as"
+          + " failed and is retried")
   void noThread() {
     member.isOutOfThreads = true;
     ZonedDateTime tick = ZonedDateTime.now(ZoneOffset.UTC).minusMinutes(1);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A task of the leader")
+@DisplayName("Tasks that run while a member is the leader")
 class LeaderWorkTest {
 
   private static final Duration LONG = Duration.ofMinutes(5);
@@ -122,7 +122,9 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("A task starts with each leadership, and is interrupted when that leadership ends")
+  @DisplayName(
+      "A task starts each time its member becomes leader, and is interrupted when the member loses"
+          + " the leadership")
   void eachTerm() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(patient("it"));
@@ -154,8 +156,8 @@ class LeaderWorkTest {
 
   @Test
   @DisplayName(
-      "A task that is registered to run once still runs later if a lease expires before the"
-          + " task starts")
+      "A task registered with whileLeaderOnce() runs in the next term if the lease expires before"
+          + " the task can start")
   void onceAfterExpiry() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeaderOnce(patient("once"));
@@ -297,8 +299,8 @@ class LeaderWorkTest {
 
   @Test
   @DisplayName(
-      "A task that has overrun its grace period in an earlier term prevents the release of"
-          + " a later lease")
+      "A task that is still running after its grace period prevents the early release of the lease"
+          + " in a later term")
   void earlierTermOverran() {
     TestWork tasks = tasks(SHORT);
     tasks.work.whileLeader(stubborn());
@@ -316,7 +318,7 @@ class LeaderWorkTest {
 
   @Test
   @DisplayName(
-      "A task gets its whole grace period, even if a task from an earlier term has overrun"
+      "A task is allowed its full grace period, even if a task from an earlier term has exceeded"
           + " its own grace period")
   void graceBesideAnOverrun() {
     TestWork tasks = tasks(SHORT);
@@ -436,7 +438,8 @@ class LeaderWorkTest {
 
   @Test
   @DisplayName(
-      "isCurrentThreadInRun returns true on the thread of a task, and false on another thread")
+      "isCurrentThreadInRun() returns true on a thread that is running a task, and false on"
+          + " another thread")
   void knowsItsThread() {
     TestWork tasks = tasks(LONG);
     assertFalse(tasks.work.isCurrentThreadInRun());

@@ -84,8 +84,8 @@ class LeadershipLifecycleTest {
 
   @Test
   @DisplayName(
-      "LeadershipGained is always followed by LeadershipLost, even if the state machine"
-          + " stopped without announcing the loss")
+      "LeadershipGained is always followed by LeadershipLost, even if the state machine stops"
+          + " without emitting LeadershipLost")
   void lossIsNeverDropped() {
     publish(leading(1));
     announce(new LeadershipGained(1));
@@ -98,8 +98,8 @@ class LeadershipLifecycleTest {
 
   @Test
   @DisplayName(
-      "LeadershipLost is never announced without a preceding LeadershipGained, and never"
-          + " twice for one term")
+      "LeadershipLost is never emitted without a preceding LeadershipGained, and never twice for"
+          + " the same term")
   void noLossWithoutGain() {
     announce(new LeadershipLost(1, "never gained"));
     announce(new LeadershipGained(2));
@@ -115,7 +115,8 @@ class LeadershipLifecycleTest {
   }
 
   @Test
-  @DisplayName("A Leadership is valid only during its own term and lease")
+  @DisplayName(
+      "A Leadership object is valid only during its own term, and only until the lease expires")
   void leadershipIsOfOneTerm() {
     Leadership first = views.leadership(1);
     assertFalse(first.isValid());
@@ -133,8 +134,8 @@ class LeadershipLifecycleTest {
 
   @Test
   @DisplayName(
-      "Losing the leadership interrupts a call of runIfLeader, even if LeadershipGained was"
-          + " never announced")
+      "Losing the leadership interrupts the task passed to runIfLeader(), even if LeadershipGained"
+          + " was never emitted")
   void callWithoutGain() throws Exception {
     publish(leading(1));
     assertTrue(
@@ -151,8 +152,8 @@ class LeadershipLifecycleTest {
 
   @Test
   @DisplayName(
-      "A call of runIfLeader does not run if the leadership is lost and released before the"
-          + " call has been registered")
+      "runIfLeader() does not run its task if the member loses the leadership just before the call"
+          + " is registered")
   void releaseBeforeCallIsRegistered() throws Exception {
     publish(leading(1));
     assertEquals(

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The end of a leadership with many running jobs")
+@DisplayName("Loss of the leadership while many jobs are running")
 @Isolated("its thousands of threads can cost the members of other tests their leases")
 class ManyRunsTest {
 
@@ -49,7 +49,7 @@ class ManyRunsTest {
   @ParameterizedTest(name = "in a hand-over: {0}")
   @ValueSource(booleans = {true, false})
   @DisplayName(
-      "Ending a leadership with 2,000 running jobs submits at most three tasks to the"
+      "A leader that stops leading while 2,000 jobs are running submits at most three tasks to the"
           + " election's executor")
   void executorWorkIsFlat(boolean handsOver) throws InterruptedException {
     CountDownLatch started = new CountDownLatch(RUNS);
@@ -80,8 +80,8 @@ class ManyRunsTest {
 
   @Test
   @DisplayName(
-      "When a leadership ends, a task whose interruption blocks does not delay the"
-          + " interruption of the other tasks")
+      "When the leadership is lost, an interrupt() call that blocks for one task does not delay"
+          + " the interruption of the other tasks")
   void blockedInterrupt() {
     Semaphore waiting = new Semaphore(0);
     CountDownLatch interrupted = new CountDownLatch(1);

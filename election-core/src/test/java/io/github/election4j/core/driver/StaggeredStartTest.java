@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Three persistent members")
+@DisplayName("Warnings during a staggered start of three persistent members")
 class StaggeredStartTest {
 
   private static final List<String> IDS = List.of("a", "b", "c");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The stretching of a leader's timeouts, with the preset LOCAL")
+@DisplayName("Adaptive timeouts of a leader with the LOCAL timing preset")
 class StretcherTest {
 
   private static final Duration CALM = Duration.ofNanos(500_000);
@@ -62,7 +62,7 @@ class StretcherTest {
   @ParameterizedTest(name = "{0} ms")
   @ValueSource(longs = {60, 100, 3_600_000})
   @DisplayName(
-      "A leader's timeouts do not stretch if only one of its two followers is slow or dead")
+      "A leader does not lengthen its timeouts if only one of its two followers is slow or dead")
   void oneSlowFollower(long millis) {
     followers.getFirst().latency = Duration.ofMillis(millis);
 
@@ -74,8 +74,8 @@ class StretcherTest {
 
   @Test
   @DisplayName(
-      "A leader's timeouts stretch before the lease expires if the quorum replies late, and"
-          + " shrink after the delays stop")
+      "A leader lengthens its timeouts before its lease expires if the quorum replies late, and"
+          + " shortens them when the delays stop")
   void lateQuorum() {
     followers.forEach(follower -> follower.latency = Duration.ofMillis(55));
     pass(Duration.ofSeconds(1));
@@ -92,8 +92,8 @@ class StretcherTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A leader's timeouts stay stretched if a delay recurs once a minute, so the delay"
-          + " causes no further failover")
+      "A leader keeps its lengthened timeouts if a delay recurs once a minute, so the delay does"
+          + " not cause another failover")
   void recurringDelay() {
     for (int minute = 0; minute < 2; minute++) {
       delayQuorum(Duration.ofMillis(300));
@@ -110,7 +110,8 @@ class StretcherTest {
   }
 
   @Test
-  @DisplayName("A new leader's timeouts stretch if slow disks have delayed the votes")
+  @DisplayName(
+      "A new leader lengthens its timeouts if slow disks delayed the votes in its election")
   void slowFsync() {
     followers.forEach(follower -> follower.fsync = Duration.ofMillis(250));
 
@@ -124,8 +125,8 @@ class StretcherTest {
 
   @Test
   @DisplayName(
-      "In a process with many elections, a leader's timeouts stretch as soon as a peer"
-          + " dies, and shrink again later")
+      "In a process with many elections, a leader temporarily lengthens its timeouts as soon as a"
+          + " peer dies")
   void peerDies() {
     for (int election = 1; election < 100; election++) {
       leader.environment.delays().onElectionStarted();

@@ -51,8 +51,8 @@ class SuspensionDetectorTest {
 
   @Test
   @DisplayName(
-      "No suspension is detected while the wall clock and the monotonic clock advance"
-          + " together, however far")
+      "No machine suspension is detected as long as the wall clock and the monotonic clock advance"
+          + " by the same amount")
   void steady() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.pass(3_600_000);
@@ -61,7 +61,8 @@ class SuspensionDetectorTest {
 
   @Test
   @DisplayName(
-      "A suspension is detected, once, when the wall clock jumps ahead of the monotonic clock")
+      "A machine suspension is detected exactly once when the wall clock jumps ahead of the"
+          + " monotonic clock")
   void suspended() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.pass(10);
@@ -72,8 +73,8 @@ class SuspensionDetectorTest {
 
   @Test
   @DisplayName(
-      "One tick of a coarse wall clock is not mistaken for a suspension, however short the"
-          + " lease is")
+      "One tick of a coarse wall clock is not mistaken for a machine suspension, even with a very"
+          + " short lease")
   void coarseTick() {
     SuspensionDetector ofShortLease = new SuspensionDetector(clocks, 5 * MILLI);
     assertEquals(OptionalLong.empty(), ofShortLease.jump());
@@ -84,7 +85,7 @@ class SuspensionDetectorTest {
   }
 
   @Test
-  @DisplayName("Many small corrections of the wall clock are not mistaken for a suspension")
+  @DisplayName("Many small corrections of the wall clock are not mistaken for a machine suspension")
   void slewed() {
     assertEquals(OptionalLong.empty(), watch.jump());
     for (int i = 0; i < 100; i++) {
@@ -95,7 +96,7 @@ class SuspensionDetectorTest {
   }
 
   @Test
-  @DisplayName("A wall clock that is set back is not mistaken for a suspension")
+  @DisplayName("Setting the wall clock back is not mistaken for a machine suspension")
   void setBack() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.wallMillis -= 3_600_000;
@@ -104,8 +105,8 @@ class SuspensionDetectorTest {
 
   @Test
   @DisplayName(
-      "A thread preemption between two clock readings is not mistaken for a suspension,"
-          + " either at once or at the next check")
+      "A thread preemption between two clock readings is not mistaken for a machine suspension,"
+          + " even at the next check")
   void preempted() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.nanosPerReading = 200 * MILLI;

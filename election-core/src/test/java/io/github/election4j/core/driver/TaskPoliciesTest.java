@@ -91,8 +91,8 @@ class TaskPoliciesTest {
 
   @Test
   @DisplayName(
-      "A leader whose task fails without a failure policy keeps leading, stays ready, and"
-          + " reports the failure")
+      "If a task without a failure policy fails, the leader reports the failure but keeps leading"
+          + " and stays ready")
   void noPolicy() {
     VirtualMember leader = startAndElect(3);
     assertEquals(TaskStatus.NONE, leader.driver.work().status());
@@ -116,7 +116,8 @@ class TaskPoliciesTest {
 
   @Test
   @DisplayName(
-      "The retry delay of a failing task doubles after each failure, and is reset after a long run")
+      "The retry delay of a failing task doubles after each failure, and is reset once the task"
+          + " has run for a long time")
   void retries() {
     VirtualMember leader = startAndElect(3);
     Job job = failing();
@@ -156,8 +157,8 @@ class TaskPoliciesTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
   @DisplayName(
-      "If a task with the resign policy fails on all members, each member leads twice in"
-          + " the first minute and once in the second")
+      "If a task with OnFailure.resign() fails on all members, each member leads twice in the"
+          + " first minute and once in the second")
   void failsEverywhere(int size) {
     start(size);
     cluster.members().forEach(member -> member.register(failing(), RESIGN));
@@ -174,7 +175,7 @@ class TaskPoliciesTest {
 
   @Test
   @DisplayName(
-      "If a task with the resign policy fails on the two preferred members, the third"
+      "If a task with OnFailure.resign() fails on the two highest-priority members, the third"
           + " member leads and runs the task")
   void reachesTheThird() {
     start(3);
@@ -190,8 +191,8 @@ class TaskPoliciesTest {
 
   @Test
   @DisplayName(
-      "A sole member whose task fails with the resign policy is ineligible for doubling"
-          + " periods, until the registration is closed")
+      "If a task with OnFailure.resign() keeps failing on a cluster's only member, the member's"
+          + " period of ineligibility doubles")
   void soleMemberBacksOff() {
     VirtualMember sole = startAndElect(1);
     Job job = failing();
@@ -223,7 +224,8 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("A member whose task hangs after a hand-over is ineligible until the task has ended")
+  @DisplayName(
+      "A member whose task hangs after a hand-over is ineligible to lead until the task finishes")
   void hangs() {
     VirtualMember first = startAndElect(3);
     first.register(hanging(100), NO_POLICY);
@@ -243,7 +245,9 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("A sole member whose task hangs becomes leader again, so that its other task runs")
+  @DisplayName(
+      "A cluster's only member becomes leader again even though one of its tasks hangs, so that"
+          + " its other task can run")
   void soleMemberHangs() {
     VirtualMember sole = startAndElect(1);
     Job healthy = new Job();
@@ -259,8 +263,8 @@ class TaskPoliciesTest {
 
   @Test
   @DisplayName(
-      "A member whose task hangs leads if no other member is eligible, and retries the"
-          + " hand-over with back-off")
+      "A member with a hanging task leads only as long as no other member is eligible, and retries"
+          + " the hand-over with back-off")
   @SuppressWarnings("FutureReturnValueIgnored") // The test lets time pass instead.
   void lastResort() {
     VirtualMember first = startAndElect(3);
@@ -304,7 +308,8 @@ class TaskPoliciesTest {
 
   @Test
   @DisplayName(
-      "A failure policy accepts only delays that are positive, in ascending order and not too long")
+      "A failure policy rejects a delay of zero, a maximum delay below the initial delay, and an"
+          + " excessively long delay")
   void refusedDelays() {
     Duration second = Duration.ofSeconds(1);
     assertThrows(IllegalArgumentException.class, () -> OnFailure.retry(Duration.ZERO, second));

@@ -28,8 +28,8 @@ class VirtualDiagnosisTest {
 
   @Test
   @DisplayName(
-      "A member that waits for its peers to start logs no warning, and the leader has no"
-          + " diagnosis once a quorum has started")
+      "A member does not log a warning while it waits for its peers to start, and no problem is"
+          + " diagnosed once a quorum has started")
   void silentPeers() {
     List<String> warnings = new ArrayList<>();
     List.of("a", "b", "c").forEach(cluster::crash);
@@ -50,8 +50,7 @@ class VirtualDiagnosisTest {
 
   @Test
   @DisplayName(
-      "A member that the leader cannot reach states in its health report that heartbeats do"
-          + " not reach it")
+      "A member that the leader cannot reach reports the missing heartbeats in its health status")
   void unreachedMember() {
     cluster.startAll();
     cluster.pass(Duration.ofSeconds(2));

@@ -111,7 +111,8 @@ class LogQueueTest {
 
   @Test
   @DisplayName(
-      "While the logger blocks, the log queue blocks no caller, and counts the lines that it drops")
+      "While the logger is blocked, the log queue does not block its callers, and counts the lines"
+          + " that it drops")
   void blocked() throws Exception {
     CountDownLatch read = new CountDownLatch(1);
     pipe.read = read;
@@ -242,8 +243,8 @@ class LogQueueTest {
 
   @Test
   @DisplayName(
-      "If 10,000 closing groups log the same warning, it is written once, followed by one count at"
-          + " the last flush")
+      "If 10,000 closing groups log the same warning, the log queue writes it once, and writes the"
+          + " number of duplicates at the last flush")
   void manyGroups() {
     pipe.least = Level.INFO;
     for (int group = 0; group < 10_000; group++) {
@@ -276,8 +277,8 @@ class LogQueueTest {
 
   @Test
   @DisplayName(
-      "A log line about an event goes to the event logger, and so does the count of its"
-          + " repetitions")
+      "The log queue writes an event's log line, and the number of its duplicates, to the event"
+          + " logger instead of the main logger")
   void repeatsEvent() {
     Pipe events = new Pipe();
     pipe.least = Level.INFO;

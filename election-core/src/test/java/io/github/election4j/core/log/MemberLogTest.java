@@ -11,12 +11,13 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The log of a member")
+@DisplayName("Pod names in a member's log messages")
 class MemberLogTest {
 
   @Test
   @DisplayName(
-      "A member's log puts a pod's name before the pod's address, but not before similar addresses")
+      "A member's log prefixes a pod's address with the pod's name, and leaves addresses that only"
+          + " look similar unchanged")
   void namesPods() {
     String ipv6 = "[fd00:0:0:0:0:0:0:1]:7400";
     MemberLog log = MemberLog.withoutMember();
@@ -32,7 +33,7 @@ class MemberLogTest {
 
   @Test
   @DisplayName(
-      "A member's log does not add a pod's name again to a message that already has the name")
+      "A member's log does not add a pod's name to a message that already contains the name")
   void namesOnce() {
     MemberLog log = MemberLog.withoutMember();
     log.setPodNames(Map.of("10.0.0.1:7400", "report-a"));

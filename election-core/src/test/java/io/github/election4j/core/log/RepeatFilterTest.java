@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The filter of repeated lines")
+@DisplayName("The filter for repeated log lines")
 class RepeatFilterTest {
 
   private final RepeatFilter filter = new RepeatFilter();
@@ -52,8 +52,8 @@ class RepeatFilterTest {
 
   @Test
   @DisplayName(
-      "The repeat filter writes the first group's line, and counts the same line from other groups"
-          + " until they stop logging it")
+      "If many groups log the same line, the repeat filter writes it for the first group and only"
+          + " counts it for the other groups")
   void otherGroups() {
     for (int group = 0; group < 1_000; group++) {
       assertEquals(group == 0 ? WRITE : COUNT_AS_OTHER_GROUP, info("t", "g" + group, group));
@@ -67,8 +67,8 @@ class RepeatFilterTest {
 
   @Test
   @DisplayName(
-      "The repeat filter writes every INFO line that a single group repeats, and the same line from"
-          + " another member")
+      "The repeat filter does not suppress an INFO line that the same group repeats, or that a"
+          + " different member logs")
   void oneGroup() {
     assertEquals(WRITE, info("t", "g", 0));
     assertEquals(WRITE, info("t", "g", 1));
@@ -80,8 +80,8 @@ class RepeatFilterTest {
 
   @Test
   @DisplayName(
-      "If other groups keep logging the same line without a pause, the repeat filter reports their"
-          + " count once a minute")
+      "If other groups keep logging the same line, the repeat filter reports the number of"
+          + " suppressed lines once a minute")
   void endless() {
     assertEquals(WRITE, info("t", "g", 0));
     assertEquals(COUNT_AS_OTHER_GROUP, info("t", "h", PERIOD_NANOS));
@@ -90,7 +90,8 @@ class RepeatFilterTest {
 
   @Test
   @DisplayName(
-      "The repeat filter matches lines from different groups by their topic, not by their text")
+      "The repeat filter identifies duplicate log lines from different groups by their topic, not"
+          + " by their text")
   void topics() {
     assertEquals(WRITE, warning("no reply from b", "g", "for 900 ms", 0));
     assertEquals(COUNT_AS_OTHER_GROUP, warning("no reply from b", "h", "quite another text", 0));
@@ -99,8 +100,8 @@ class RepeatFilterTest {
 
   @Test
   @DisplayName(
-      "The repeat filter writes a recurring warning once, and then its count once a minute for as"
-          + " long as it recurs")
+      "The repeat filter writes a recurring warning once, and then reports the number of"
+          + " duplicates once a minute")
   void countsByTheMinute() {
     assertEquals(WRITE, warning("t", "g", "x", 0));
     assertEquals(COUNT_AS_REPEAT, warning("t", "g", "x", 1));
@@ -161,8 +162,8 @@ class RepeatFilterTest {
 
   @Test
   @DisplayName(
-      "The repeat filter keeps its limit on warnings while many elections close, although each"
-          + " close drains the counts")
+      "The repeat filter still limits warnings while many elections close, although each close"
+          + " flushes the duplicate counts")
   void whileManyClose() {
     int written = 0;
     for (int group = 0; group < 1_000; group++) {
@@ -174,8 +175,8 @@ class RepeatFilterTest {
 
   @Test
   @DisplayName(
-      "When the repeat filter tracks the maximum number of topics, it writes every line of a new"
-          + " topic")
+      "Once the repeat filter tracks its maximum number of topics, it does not suppress log lines"
+          + " with a new topic")
   void bounded() {
     for (int topic = 0; topic < MAX_TOPICS; topic++) {
       assertEquals(WRITE, warning("t" + topic, "g", "x", 0));

@@ -41,8 +41,8 @@ class BootstrapWarningsTest {
 
   @Test
   @DisplayName(
-      "The warning about outdated bootstrap options is logged when the members change, then hourly,"
-          + " and again if the problem returns")
+      "The warning about outdated bootstrap options is logged when the members change, and hourly"
+          + " for as long as the options are outdated")
   void lasts() {
     BootstrapWarnings founder = founder("a");
     founder.check(of("a"), 0);
@@ -62,8 +62,8 @@ class BootstrapWarningsTest {
 
   @Test
   @DisplayName(
-      "The warning about outdated bootstrap options is logged at the first check, with the options,"
-          + " the voters and the remedy")
+      "The warning about outdated bootstrap options is logged at the first check, and lists the"
+          + " options, the voters and the remedy")
   void atTheStart() {
     founder("a").check(of("abc"), -5);
     with(new BootstrapOptions.Discovered(2)).check(of("abcde"), -5);
@@ -88,8 +88,8 @@ class BootstrapWarningsTest {
 
   @Test
   @DisplayName(
-      "Removing an initial member causes the warning about outdated bootstrap options only if it is"
-          + " not added again within a grace period")
+      "Removing an initial member triggers the warning about outdated bootstrap options only if"
+          + " the member is not re-added in time")
   void replacement() {
     BootstrapWarnings founder = founder("abc");
     founder.check(of("ab"), 0);

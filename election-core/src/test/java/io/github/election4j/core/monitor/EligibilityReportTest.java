@@ -22,7 +22,7 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A member that is not eligible")
+@DisplayName("Health reports of a member that is not eligible to lead")
 class EligibilityReportTest {
 
   private static final Member A = Member.of("a", "place-1");
@@ -53,8 +53,8 @@ class EligibilityReportTest {
 
   @Test
   @DisplayName(
-      "An ineligible member reports its ineligibility as the reason for having no leader if enough"
-          + " voters are reachable")
+      "If there is no leader although enough voters are reachable, an ineligible member reports"
+          + " its ineligibility as the reason")
   void noLeader() {
     health.setIneligible(Set.of(Reason.TASK_FAILED, Reason.APPLICATION));
     assertEquals(
@@ -77,8 +77,8 @@ class EligibilityReportTest {
 
   @Test
   @DisplayName(
-      "An ineligible member that has a leader is ready, and its health detail explains why it is"
-          + " not eligible")
+      "An ineligible member that follows a leader is ready, and its health detail explains why the"
+          + " member is not eligible")
   void withLeader() {
     NodeView led = view(Optional.of(new Leader("b", "place-2", 1)), A, B);
     health.setIneligible(Set.of(Reason.APPLICATION));

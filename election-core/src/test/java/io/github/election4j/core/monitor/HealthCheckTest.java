@@ -40,7 +40,8 @@ class HealthCheckTest {
 
   @Test
   @DisplayName(
-      "A member is not ready while it receives no heartbeats from a leader that other members know")
+      "A member is not ready while other members report a leader from which it does not receive"
+          + " heartbeats")
   void leaderUnheard() {
     NodeView view = view(Role.FOLLOWER, Lease.NONE, BOOTSTRAPPED);
     assertEquals(Condition.LEADER_UNHEARD, HealthCheck.condition(view, true, 10));
@@ -60,8 +61,8 @@ class HealthCheckTest {
 
   @Test
   @DisplayName(
-      "A member is not ready until the initial members that discovered each other have agreed on"
-          + " their list")
+      "A member is not ready until the initial members, found by discovery, have agreed on the"
+          + " member list")
   void gathering() {
     Configuration gathered = new Configuration(BOOTSTRAPPED.id(), -1, BOOTSTRAPPED.members());
     NodeView view = view(Role.FOLLOWER, Lease.NONE, gathered);

@@ -50,13 +50,14 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("A late timer causes no warning if the lease tolerates the delay")
+  @DisplayName(
+      "A late timer does not cause a warning if the delay is too short to endanger the lease")
   void bearable() {
     assertEquals(Optional.empty(), warned(() -> lateness.onTimerLate(millis(72))));
   }
 
   @Test
-  @DisplayName("A late reply causes no warning while the peer is starting or restarting")
+  @DisplayName("A late reply does not cause a warning while the peer is starting or restarting")
   void start() {
     haveStarted();
     assertEquals(
@@ -68,8 +69,8 @@ class LatencyWarningsTest {
 
   @Test
   @DisplayName(
-      "The warning about a late timer gives the delay, the tolerated delay and the setting to"
-          + " change")
+      "The warning about a late timer includes the observed delay, the tolerated delay and the"
+          + " setting to change")
   void late() {
     haveStarted();
     assertEquals(
@@ -83,8 +84,8 @@ class LatencyWarningsTest {
 
   @Test
   @DisplayName(
-      "Late timers and late replies cause separate warnings, and an equally late reply from a"
-          + " second peer causes none")
+      "Late timers and late replies cause separate warnings, but an equally late reply from a"
+          + " second peer does not cause another warning")
   void answers() {
     haveStarted();
     assertEquals(Optional.empty(), warned(() -> lateness.onReplyLate("b", millis(72))));
@@ -99,7 +100,9 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("A late timer causes one warning, and another only when the delay has grown by half")
+  @DisplayName(
+      "After a warning about a late timer, the next warning is logged only when the delay has"
+          + " grown by 50 percent")
   void onlyWhenWorse() {
     haveStarted();
     assertTrue(warned(() -> lateness.onTimerLate(millis(100))).isPresent());
@@ -109,8 +112,8 @@ class LatencyWarningsTest {
 
   @Test
   @DisplayName(
-      "With adaptive timeouts, a delay causes a warning only if even the maximum timeout does not"
-          + " tolerate it")
+      "With adaptive timeouts, a delay causes a warning only if it is too long even for the"
+          + " maximum timeout")
   void atTheCeiling() {
     LatencyWarnings latency = started(FIXED.stretchingUpTo(millis(2_000)));
     latency.onTimerLate(millis(1_600));
@@ -125,7 +128,8 @@ class LatencyWarningsTest {
 
   @Test
   @DisplayName(
-      "The maximum timeout that a latency warning recommends tolerates twice the observed delay")
+      "A latency warning recommends a maximum timeout that is long enough for twice the observed"
+          + " delay")
   void advice() {
     for (long next = 73; next < 20_000; next = next * 3 / 2) {
       long late = millis(next);
@@ -153,8 +157,7 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName(
-      "A slow write causes no warning while the member starts, but causes a warning afterwards")
+  @DisplayName("A slow disk write causes a warning only after the member has finished starting")
   void writesOfStart() {
     LatencyWarnings fresh =
         new LatencyWarnings(FIXED, () -> now, (topic, message) -> warnings.add(message));
@@ -165,7 +168,9 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("A write causes no warning if it takes no longer than the minimum election timeout")
+  @DisplayName(
+      "A disk write does not cause a warning if it takes no longer than the minimum election"
+          + " timeout")
   void quickWrite() {
     assertEquals(Optional.empty(), warned(() -> writes.onWriteEnded(millis(150))));
     assertEquals(Optional.empty(), warned(() -> writes.onWritePending(millis(150))));
@@ -173,8 +178,8 @@ class LatencyWarningsTest {
 
   @Test
   @DisplayName(
-      "The warning about a slow write gives its duration, the average duration and the setting to"
-          + " change")
+      "The warning about a slow disk write includes the write's duration, the average duration and"
+          + " the setting to change")
   void slowWrite() {
     assertEquals(Optional.empty(), warned(() -> writes.onWriteEnded(millis(10))));
     assertEquals(
@@ -188,8 +193,8 @@ class LatencyWarningsTest {
 
   @Test
   @DisplayName(
-      "If a write is too slow for the default maximum timeout, the warning recommends a higher"
-          + " maximum")
+      "If a disk write is too slow for the default maximum timeout, the warning recommends a"
+          + " higher maximum")
   void slowerThanTheDefaultCeiling() {
     assertTrue(
         warned(() -> writes.onWriteEnded(millis(3_000)))
@@ -200,7 +205,8 @@ class LatencyWarningsTest {
 
   @Test
   @DisplayName(
-      "A slow write causes one warning, and another only when the duration has grown by half")
+      "After a warning about a slow disk write, the next warning is logged only when the duration"
+          + " has grown by 50 percent")
   void writesOnlyWhenWorse() {
     assertTrue(warned(() -> writes.onWriteEnded(millis(200))).isPresent());
     assertEquals(Optional.empty(), warned(() -> writes.onWriteEnded(millis(200))));

@@ -49,8 +49,8 @@ class LeaderChangesTest {
 
   @Test
   @DisplayName(
-      "The log line for a new leader gives the time without a leader and the age of the previous"
-          + " leader's last heartbeat")
+      "The log line for a new leader includes the time without a leader and the age of the"
+          + " previous leader's last heartbeat")
   void silence() {
     followB();
     changes.onEvidence("c", Evidence.CONNECT_REFUSED, nanos(1_010));
@@ -63,8 +63,8 @@ class LeaderChangesTest {
 
   @Test
   @DisplayName(
-      "The log line for a new leader gives the evidence that the previous leader's process has"
-          + " ended")
+      "The log line for a new leader mentions that the previous leader's address refused"
+          + " connections")
   void evidence() {
     followB();
     changes.onEvidence("b", Evidence.CONNECT_REFUSED, nanos(1_010));
@@ -76,7 +76,9 @@ class LeaderChangesTest {
   }
 
   @Test
-  @DisplayName("The log line for a new leader omits evidence that a later heartbeat has refuted")
+  @DisplayName(
+      "The log line for a new leader does not mention a closed connection if the previous leader"
+          + " sent a heartbeat afterwards")
   void refuted() {
     followB();
     changes.onEvidence("b", Evidence.CONNECTION_ENDED, nanos(900));
@@ -88,8 +90,7 @@ class LeaderChangesTest {
 
   @Test
   @DisplayName(
-      "On the previous leader, the log line for a new leader gives the reason why the leadership"
-          + " was lost")
+      "On the previous leader, the log line for a new leader states why the leadership was lost")
   void ownLoss() {
     elect("a", 1, 0);
     changes.onEvent(new ElectionEvent.LeadershipLost(1, "its lease expired"), Cause.LEASE_ENDED, 0);
@@ -102,8 +103,8 @@ class LeaderChangesTest {
 
   @Test
   @DisplayName(
-      "The log line for a new leader distinguishes a hand-over from a failover on a voter, the"
-          + " successor and the previous leader")
+      "After a hand-over, the previous leader, the successor and another voter all log a hand-over"
+          + " rather than a failover")
   void handOver() {
     String line =
         "'%s' is the leader of term %d, after 0 ms without a known leader. Hand-over from '%s'.";
@@ -128,7 +129,8 @@ class LeaderChangesTest {
 
   @Test
   @DisplayName(
-      "The log line for a leader reports no failover if the same leader returns in the same term")
+      "A member does not log a failover if it loses contact with the leader and finds the same"
+          + " leader again in the same term")
   void sameLeader() {
     followB();
     forget(1_200);
@@ -140,7 +142,8 @@ class LeaderChangesTest {
 
   @Test
   @DisplayName(
-      "The log line for a new leader reports no failover if the previous leader is elected again")
+      "The log line for a new leader does not report a failover if the previous leader is"
+          + " re-elected")
   void reelected() {
     followB();
     forget(1_200);

@@ -114,7 +114,7 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("The monitor allocates no memory for a heartbeat that is on time")
+  @DisplayName("The monitor does not allocate memory for a heartbeat that is on time")
   void allocatesNothing() {
     PeerListener peer = peer();
     assertEquals(
@@ -130,7 +130,7 @@ class MonitorTest {
 
   @Test
   @DisplayName(
-      "The monitor counts and reports a heartbeat reply that is later than the lease tolerates")
+      "The monitor counts and reports a heartbeat reply whose delay exceeds the tolerated delay")
   void answeredLate() {
     PeerListener peer = peer();
     peer.onRequestSent(HEARTBEAT);
@@ -143,8 +143,8 @@ class MonitorTest {
 
   @Test
   @DisplayName(
-      "A heartbeat is late if it follows the previous heartbeat by over two intervals, and its"
-          + " delay is the gap minus one interval")
+      "A heartbeat is reported as late if it arrives more than two heartbeat intervals after the"
+          + " previous heartbeat")
   void late() {
     LeaderSilence hearing = new LeaderSilence(50, () -> 10_000, START);
     assertEquals(0, hearing.onHeard(7, START));
@@ -177,7 +177,7 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("The monitor counts each kind of evidence about a lost peer separately")
+  @DisplayName("The monitor counts refused connections and closed connections to a peer separately")
   void evidence() {
     monitor.onEvidence("b", Evidence.CONNECT_REFUSED);
     monitor.onEvidence("b", Evidence.CONNECT_REFUSED);
@@ -189,8 +189,8 @@ class MonitorTest {
 
   @Test
   @DisplayName(
-      "After the lease has been stretched, a heartbeat reply is late only if the longer lease does"
-          + " not tolerate the delay")
+      "After the lease has been lengthened, a heartbeat reply is reported as late only if it"
+          + " exceeds the new tolerated delay")
   void lateForTheTimesInForce() {
     PeerListener peer = peer();
     monitor.onTimesChanged(STRETCHED);
@@ -201,7 +201,9 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("The monitor publishes every Counter among the named counters, by name and by path")
+  @DisplayName(
+      "The monitor publishes every Counter constant in both byName() and byPath() of the named"
+          + " counters")
   void furtherCounters() {
     for (Counter counter : Counter.values()) {
       assertEquals(0, monitor.namedCounters().byName().get(counter.key()));
@@ -214,7 +216,7 @@ class MonitorTest {
   @Test
   @DisplayName(
       "A follower reports LEADER_UNHEARD after ten configured election timeouts without a"
-          + " heartbeat, or three stretched timeouts")
+          + " heartbeat, or three lengthened timeouts")
   void silenceForTheTimesInForce() {
     clock.pause(Duration.ofMillis(3_500));
     assertEquals(Condition.LEADER_UNHEARD, monitor.health().condition());
@@ -226,8 +228,8 @@ class MonitorTest {
 
   @Test
   @DisplayName(
-      "Refusing a heartbeat because its promise is too long causes no warning or reported trouble"
-          + " on either member")
+      "Refusing a heartbeat that requests too long a lease does not cause a warning or a health"
+          + " problem on either member")
   void refusedStretch() {
     List<String> warnings = new ArrayList<>();
     monitor.sendWarningsTo((topic, message) -> warnings.add(message));
@@ -250,8 +252,8 @@ class MonitorTest {
 
   @Test
   @DisplayName(
-      "The log line for a changed lease duration gives the new duration and, for an increase, the"
-          + " reason")
+      "The log line for a changed lease duration includes the new duration and, for an increase,"
+          + " the reason")
   void timesChanged() {
     TimesInForce shorter = new TimesInForce(150_000_000, Timing.LOCAL);
     Map.of(
@@ -273,7 +275,8 @@ class MonitorTest {
 
   @Test
   @DisplayName(
-      "A heartbeat that arrives at the stretched heartbeat interval is not reported as late")
+      "After the heartbeat interval has been lengthened, a heartbeat that arrives at the new"
+          + " interval is not reported as late")
   void stretchedInterval() {
     PeerListener peer = peer();
     monitor.onTimesChanged(new TimesInForce(2_000_000_000, Timing.WIDE));
@@ -283,7 +286,8 @@ class MonitorTest {
 
   @Test
   @DisplayName(
-      "A heartbeat that arrives at the interval of previews 3 and 4 is not reported as late")
+      "A heartbeat that arrives at the interval used by preview releases 3 and 4 is not reported"
+          + " as late")
   void intervalOfAnEarlierVersion() {
     PeerListener peer = peer();
     monitor.onTimesChanged(TimesInForce.of(1_200_000_000, Timing.LOCAL, SETTINGS));

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-@DisplayName("A message for operators")
+@DisplayName("Formatting of messages for operators")
 class OperatorMessagesTest {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
   @DisplayName(
-      "A command in an operator message quotes paths and addresses that a shell would split or"
-          + " expand")
+      "A shell command suggested to the operator quotes paths and addresses that the shell would"
+          + " otherwise split or expand")
   void quotesArguments() {
     Member self = Member.of("a", "[::1]:7400");
     String recover = OperatorMessages.recover(Path.of("my state/a;b"), List.of(self));
@@ -35,8 +35,8 @@ class OperatorMessagesTest {
 
   @Test
   @DisplayName(
-      "The hand-over message lists the awaited jobs without control characters, and has a bounded"
-          + " length")
+      "The message that lists the jobs delaying a hand-over replaces control characters and is"
+          + " limited in length")
   void handOver() {
     assertEquals(
         "Handing over the leadership: waiting for a task to end.",

@@ -59,7 +59,7 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("The trouble recorded for a peer is cleared by the peer's next reply")
+  @DisplayName("The problem recorded for a peer is cleared by the peer's next reply")
   void answered() {
     stats.onCallFailed(new ConnectException("Connection refused"), 5, MAX_GAP);
     assertEquals(Optional.of(Kind.REFUSED), kind());
@@ -69,8 +69,8 @@ class PeerStatsTest {
 
   @Test
   @DisplayName(
-      "The trouble recorded for a peer reflects both the peer's refusals and this member's refusals"
-          + " of the peer's requests")
+      "A problem is recorded for a peer both when the peer refuses this member's request and when"
+          + " this member refuses the peer's request")
   void verdicts() {
     stats.onReply(reply(Verdict.LEADER_ALIVE, DISK), 10, 20);
     assertEquals(Optional.empty(), kind());
@@ -101,7 +101,9 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("A peer's silence is measured from the first of a series of failed calls")
+  @DisplayName(
+      "The time for which a peer has been unresponsive is measured from the first of a series of"
+          + " failed calls")
   void silent() {
     callInVain(5);
     callInVain(70);
@@ -110,7 +112,9 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("Time in which a peer was not called does not count as silence of that peer")
+  @DisplayName(
+      "A period in which a peer was not called is not included in the time for which the peer has"
+          + " been unresponsive")
   void notAsked() {
     callInVain(5);
     callInVain(5 + MAX_GAP);
@@ -122,8 +126,8 @@ class PeerStatsTest {
 
   @Test
   @DisplayName(
-      "A request from a peer to which calls fail is a sign of life only if it arrived after the"
-          + " failures began")
+      "While calls to a peer fail, a request from that peer is treated as a sign of life only if"
+          + " it arrived after the failures began")
   void calls() {
     callInVain(5);
     stats.onRequest(new Sender("b", 1, DISK), "host:2", Verdict.GRANTED, 30);
@@ -179,8 +183,8 @@ class PeerStatsTest {
 
   @Test
   @DisplayName(
-      "The trouble detail for an unknown host says 'unknown host' once, even if the transport's"
-          + " message already says so")
+      "The problem description for an unknown host contains 'unknown host' only once, even if the"
+          + " exception message also contains it")
   void unknownHost() {
     for (String message : List.of("host", "unknown host host")) {
       stats.onCallFailed(new UnknownHostException(message), 5, MAX_GAP);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Warnings about silent peers and leaders")
+@DisplayName("Warnings about unresponsive peers and leaders")
 class SilenceWarningsTest {
 
   private static final long LONG_NANOS = Duration.ofSeconds(4).toNanos();
@@ -98,8 +98,8 @@ class SilenceWarningsTest {
 
   @Test
   @DisplayName(
-      "A member logs one INFO line while it waits for a peer to start, and one warning for each"
-          + " problem if the wait is long")
+      "A member that waits for a peer to start logs one INFO line at first, and logs warnings only"
+          + " after a long wait")
   void warns() {
     refuseFor(SLOW - 1);
     assertEquals(List.of("Waiting for 1 of 2 members to start: b."), infos);
@@ -115,8 +115,8 @@ class SilenceWarningsTest {
 
   @Test
   @DisplayName(
-      "The wait before a warning starts again with each restart of a peer, and a peer that returns"
-          + " is logged as 'reachable again'")
+      "Repeated short restarts of a peer do not cause a warning, because each outage is timed"
+          + " separately")
   void peerReturns() {
     lead();
     for (int restart = 0; restart < 2; restart++) {
@@ -157,8 +157,8 @@ class SilenceWarningsTest {
 
   @Test
   @DisplayName(
-      "A follower warns once if its leader's heartbeats are missing for long, and logs at INFO when"
-          + " they arrive again")
+      "A follower warns once if its leader's heartbeats have been missing for a long time, and"
+          + " logs at INFO when they resume")
   void leaderReturns() {
     for (int second = 0; second < SLOW + 5; second++) {
       assertEquals(second > SLOW ? 1 : 0, warnings.size());
@@ -183,8 +183,8 @@ class SilenceWarningsTest {
 
   @Test
   @DisplayName(
-      "While its application is not ready, a member warns of the missing leader only after the time"
-          + " allowed for a slow restart")
+      "While its application is not ready, a member warns about the missing leader only after the"
+          + " time allowed for a slow restart")
   void applicationStarts() {
     health.setIneligible(Set.of(Eligibility.Reason.APPLICATION));
     replyFor(SLOW - 1);
@@ -196,8 +196,8 @@ class SilenceWarningsTest {
 
   @Test
   @DisplayName(
-      "A former leader does not report a voter as reachable if the voter has been silent since the"
-          + " lease ended")
+      "A former leader does not report a voter as reachable if the voter has not responded since"
+          + " the lease ended")
   void frozenVoter() {
     lead();
     reply();

@@ -21,7 +21,7 @@ class TimeWithoutLeaderTest {
   }
 
   @Test
-  @DisplayName("The time without a leader is counted from the start of the member")
+  @DisplayName("The time without a leader is measured from the moment the member starts")
   void first() {
     assertEquals(nanos(7, 7, 7), absence.snapshot(107));
     absence = absence.with(true, 110);

@@ -71,8 +71,8 @@ class OnDemandExecutorTest {
 
   @Test
   @DisplayName(
-      "If a task interrupts its thread and throws, an on-demand executor runs the next task without"
-          + " the interrupt")
+      "If a task interrupts its own thread and throws, an on-demand executor clears the interrupt"
+          + " status before the next task")
   void afterFailure() throws Exception {
     OnDemandExecutor executor = executor(limiter(1, NEVER), THREADS);
     CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
@@ -87,7 +87,8 @@ class OnDemandExecutorTest {
 
   @Test
   @DisplayName(
-      "On-demand executors that share a ThreadLimiter run no more tasks at a time than its limit")
+      "On-demand executors that share a ThreadLimiter do not run more concurrent tasks than the"
+          + " limiter allows")
   void limited() {
     ThreadLimiter limiter = limiter(3, NEVER);
     Semaphore proceed = new Semaphore(0);
@@ -110,8 +111,8 @@ class OnDemandExecutorTest {
 
   @Test
   @DisplayName(
-      "An on-demand executor still runs its task when more executors are blocked than the thread"
-          + " limit allows")
+      "An on-demand executor still runs its task when blocked executors occupy all threads that"
+          + " the ThreadLimiter allows")
   void besideBlocked() throws Exception {
     ThreadLimiter limiter = limiter(2, Duration.ofMillis(1));
     Semaphore proceed = new Semaphore(0);

@@ -54,7 +54,7 @@ class SystemSchedulerTest {
 
   @Test
   @DisplayName(
-      "The scheduler runs all due tasks in one turn, so that their messages are written together")
+      "The scheduler runs all due tasks in one batch, so that their messages are written together")
   void oneTurn() {
     int turns = 1_000;
     int single = 0;
@@ -86,8 +86,8 @@ class SystemSchedulerTest {
 
   @Test
   @DisplayName(
-      "The scheduler ends a long turn even if more tasks are due, so that no message is delayed for"
-          + " long")
+      "The scheduler ends a long-running batch of tasks even if more tasks are due, so that"
+          + " outgoing messages are not delayed for long")
   void boundedTurns() {
     Runnable write = () -> order.add("write");
     Runnable slow =

@@ -25,8 +25,8 @@ class EligibilityTest {
   @ParameterizedTest(name = "the builder says {0}")
   @ValueSource(booleans = {true, false})
   @DisplayName(
-      "Setting the eligibility before the start overrides the builder's value, and sends no"
-          + " separate input to the state machine")
+      "Eligibility that is set before the start overrides the builder's value, and reaches the"
+          + " state machine in the Started input")
   void callBeforeTheStart(boolean atStart) {
     eligibility.set(Reason.APPLICATION, atStart);
     assertEquals(new Input.Started(!atStart), eligibility.start(atStart));
@@ -45,7 +45,7 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("A member whose close has begun never becomes eligible")
+  @DisplayName("A member never becomes eligible to lead once it has started closing")
   void closeIsFinal() {
     eligibility.start(false);
     eligibility.close();

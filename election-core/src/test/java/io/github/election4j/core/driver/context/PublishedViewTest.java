@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The view of a node")
+@DisplayName("The state snapshot that a node publishes to other threads")
 class PublishedViewTest {
 
   private final PublishedView views =
@@ -41,8 +41,8 @@ class PublishedViewTest {
 
   @Test
   @DisplayName(
-      "A node's published view is final once the node has closed, so a step that finishes"
-          + " later cannot change the view")
+      "Once a node has published the CLOSED state, a state machine step that finishes later cannot"
+          + " overwrite that state")
   void endIsForGood() {
     assertTrue(views.publish(view(Role.CLOSED, 1)));
     assertFalse(views.publish(view(Role.LEADER, 2)));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The executor that runs the steps of an election")
+@DisplayName("SerialExecutor, which runs the steps of an election one at a time")
 class SerialExecutorTest {
 
   private final Scheduler scheduler = SystemPlatform.INSTANCE.newScheduler();
@@ -34,7 +34,7 @@ class SerialExecutorTest {
 
   @Test
   @DisplayName(
-      "A step of an election runs at once on the submitting thread if no other step is running")
+      "SerialExecutor runs a step immediately on the submitting thread if no other step is running")
   void here() {
     executor.execute(() -> order.add("by " + Thread.currentThread().getName()));
     assertEquals(List.of("by " + Thread.currentThread().getName()), order);
@@ -42,7 +42,8 @@ class SerialExecutorTest {
 
   @Test
   @DisplayName(
-      "A step of an election that is submitted from within another step runs after that step")
+      "SerialExecutor runs a step that is submitted from within another step after the outer step"
+          + " has finished")
   void fromWithin() {
     executor.execute(
         () -> {
@@ -54,8 +55,8 @@ class SerialExecutorTest {
 
   @Test
   @DisplayName(
-      "A step that is submitted with executeAsync runs on an internal thread, which the"
-          + " user cannot interrupt")
+      "SerialExecutor.executeAsync() runs the step on an internal thread, which the application"
+          + " cannot interrupt")
   void elsewhere() {
     executor.executeAsync(() -> order.add("by " + Thread.currentThread().getName()));
     Await.until("it is taken", () -> !order.isEmpty());
@@ -64,8 +65,8 @@ class SerialExecutorTest {
 
   @Test
   @DisplayName(
-      "A blocked step of an election does not block threads that submit other steps, and"
-          + " its thread runs those steps afterwards")
+      "While a step is blocked, SerialExecutor queues further steps without blocking their"
+          + " submitters, and runs them afterwards")
   void nobodyWaits() {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch end = new CountDownLatch(1);
@@ -88,7 +89,7 @@ class SerialExecutorTest {
   }
 
   @Test
-  @DisplayName("A step of an election runs even if the previous step has thrown an error")
+  @DisplayName("SerialExecutor runs the next step even if the previous step has thrown an error")
   void survives() {
     executor.execute(
         () -> {
@@ -100,8 +101,8 @@ class SerialExecutorTest {
 
   @Test
   @DisplayName(
-      "With several submitting threads, each step of an election runs exactly once, and"
-          + " never at the same time as another step")
+      "With several submitting threads, SerialExecutor runs each step exactly once and never runs"
+          + " two steps concurrently")
   void oneAtATime() throws Exception {
     int each = 20_000;
     AtomicInteger inside = new AtomicInteger();

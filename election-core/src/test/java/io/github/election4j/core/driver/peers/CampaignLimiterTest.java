@@ -55,8 +55,8 @@ class CampaignLimiterTest {
 
   @Test
   @DisplayName(
-      "A campaign sends its pre-votes once when it gets a permit, however often it has"
-          + " requested the permit")
+      "A waiting campaign sends its pre-votes only once when it acquires a permit, even if it"
+          + " requested the permit repeatedly")
   void permits() {
     List<Permit> permits = requested(maxPermits + 1);
     Permit last = permits.getLast();
@@ -87,8 +87,8 @@ class CampaignLimiterTest {
 
   @Test
   @DisplayName(
-      "Releasing one permit lets 20,000 waiting campaigns run in turn if each of them ends"
-          + " immediately")
+      "Releasing one permit runs 20,000 waiting campaigns one after another if each campaign"
+          + " finishes immediately")
   void endAtOnce() {
     List<Permit> first = requested(maxPermits);
     for (int i = 0; i < 20_000; i++) {
@@ -100,8 +100,8 @@ class CampaignLimiterTest {
 
   @Test
   @DisplayName(
-      "A campaign loses its permit if no reply arrives in time, and does not free a second"
-          + " permit when it ends")
+      "A campaign's permit expires if no reply arrives in time, and releasing the expired permit"
+          + " has no further effect")
   void expire() {
     List<Permit> hanging = requested(maxPermits);
     requested(maxPermits + 1);
@@ -114,8 +114,8 @@ class CampaignLimiterTest {
 
   @Test
   @DisplayName(
-      "Campaign permits go to first attempts before retries, and first to elections in"
-          + " which this member is the preferred leader")
+      "Campaign permits are granted first to elections that prefer this member as leader, then to"
+          + " other first attempts, then to retries")
   void order() {
     List<String> order = new ArrayList<>();
     // No campaign here has a pre-vote left to send, so each ends at once.
@@ -135,7 +135,8 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("A campaign loses its permit at once if it has no pre-vote left to send")
+  @DisplayName(
+      "A campaign releases its permit immediately if it has no pre-vote requests left to send")
   void nothingToSend() {
     Permit permit = newPermit(() -> false);
     permit.request(PEERS, true, EXPIRY);

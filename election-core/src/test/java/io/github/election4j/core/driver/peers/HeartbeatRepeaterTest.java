@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Heartbeats that the transport repeats")
+@DisplayName("Lease renewal by heartbeats that the transport repeats automatically")
 class HeartbeatRepeaterTest {
 
   private static final long INTERVAL =
@@ -168,8 +168,7 @@ class HeartbeatRepeaterTest {
 
   @Test
   @DisplayName(
-      "A confirmation does not renew the lease if it belongs to a heartbeat repetition that"
-          + " has ended")
+      "A late confirmation from a cancelled series of repeated heartbeats does not renew the lease")
   void late() {
     show(view(views.current().lease(), "a", "b", "c"));
     repeatTo("b");

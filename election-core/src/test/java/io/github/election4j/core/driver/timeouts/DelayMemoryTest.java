@@ -38,8 +38,8 @@ class DelayMemoryTest {
 
   @Test
   @DisplayName(
-      "An observed delay affects the timeouts for 30 s, and the longest delay of that"
-          + " period is used")
+      "The adaptive timeouts are based on the longest delay that was observed in the last 30"
+          + " seconds")
   void longestWins() {
     add(Delay.Kind.TIMER, 300, 0);
     add(Delay.Kind.QUORUM, 100, 20);
@@ -52,7 +52,8 @@ class DelayMemoryTest {
   @ParameterizedTest
   @CsvSource({"EXPIRY", "LEADER"})
   @DisplayName(
-      "A delay that has caused the loss of a leadership affects the timeouts for two minutes")
+      "A delay that caused the loss of the leadership affects the adaptive timeouts for two"
+          + " minutes")
   void remembersALoss(Delay.Kind kind) {
     add(kind, 300, 0);
 
@@ -61,7 +62,8 @@ class DelayMemoryTest {
 
   @Test
   @DisplayName(
-      "If a delay recurs, the shorter of the two delays affects the timeouts for five minutes")
+      "If a second delay follows an earlier delay, the shorter of the two affects the adaptive"
+          + " timeouts for five minutes")
   void recurs() {
     add(Delay.Kind.TIMER, 100, 0);
     add(Delay.Kind.TIMER, 500, 200);
@@ -72,7 +74,9 @@ class DelayMemoryTest {
   }
 
   @Test
-  @DisplayName("A delay does not count as recurring if the previous delay was five minutes earlier")
+  @DisplayName(
+      "The adaptive timeouts do not treat a delay as recurring if the previous delay occurred five"
+          + " minutes earlier")
   void doesNotRecurAfterThePeriod() {
     add(Delay.Kind.TIMER, 100, 0);
     add(Delay.Kind.TIMER, 100, 300);
@@ -81,7 +85,7 @@ class DelayMemoryTest {
   }
 
   @Test
-  @DisplayName("Delays that keep growing also count as recurring")
+  @DisplayName("The adaptive timeouts treat a series of growing delays as a recurring delay")
   void growingDelaysRecur() {
     for (int pause = 0; pause < 4; pause++) {
       add(Delay.Kind.TIMER, 600 + 100L * pause, 15L * pause);
@@ -92,8 +96,7 @@ class DelayMemoryTest {
 
   @Test
   @DisplayName(
-      "An estimated delay never counts as recurring, and does not make a measured delay"
-          + " count as recurring")
+      "The adaptive timeouts ignore estimated delays when deciding whether a delay is recurring")
   void estimatesDoNotRecur() {
     add(Delay.Kind.ELECTIONS, 1_000, 0);
     add(Delay.Kind.ELECTIONS, 1_000, 40);
@@ -105,8 +108,8 @@ class DelayMemoryTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   @DisplayName(
-      "In a long series of random delays, each delay is remembered for at least 29 s, and"
-          + " fewer than 150 entries are stored")
+      "DelayMemory retains each of many random delays for at least 29 seconds while storing fewer"
+          + " than 150 entries")
   void staysSmall(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     for (long millis = 0; millis < 900_000; millis += 50) {
@@ -122,7 +125,8 @@ class DelayMemoryTest {
 
   @Test
   @DisplayName(
-      "Two measured delays count as recurring even if an estimated delay was recorded between them")
+      "The adaptive timeouts treat two measured delays as recurring even if an estimated delay was"
+          + " recorded between them")
   void estimateKeepsEvidence() {
     add(Delay.Kind.TIMER, 400, 0);
     add(Delay.Kind.ELECTIONS, 500, 40);
