@@ -62,8 +62,8 @@ class ApplicationStoresTest {
 
   @Test
   @DisplayName(
-      "Custom vote stores do not add a thread for each election, and are all closed with their"
-          + " elections")
+      "Custom vote stores do not require an extra thread per election, and each store is closed"
+          + " with its election")
   void threads() {
     AtomicInteger closed = new AtomicInteger();
     Store store = new Store(() -> LockSupport.parkNanos(WRITE_NANOS), closed::incrementAndGet);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A thread that waits for a view")
+@DisplayName("Waiting for a node's state with awaitView()")
 class BlockingDriverTest {
 
   private final HandDrivenGroup member = new HandDrivenGroup(new TestStore());
@@ -40,8 +40,8 @@ class BlockingDriverTest {
 
   @Test
   @DisplayName(
-      "A thread in awaitView does not delay the driver, and sees a view that is published while it"
-          + " tests an earlier view")
+      "awaitView() does not delay the election, and does not miss a state that is published while"
+          + " its predicate is being evaluated")
   void slowWaiter() throws Exception {
     CountDownLatch testing = new CountDownLatch(1);
     AtomicBoolean released = new AtomicBoolean();
@@ -69,7 +69,7 @@ class BlockingDriverTest {
 
   @Test
   @DisplayName(
-      "awaitView returns an empty result at its deadline, and throws InterruptedException if its"
+      "awaitView() returns an empty result at its deadline, and throws InterruptedException if its"
           + " thread is interrupted")
   void notForEver() throws Exception {
     assertEquals(Optional.empty(), blocking.awaitView(view -> false, after(Duration.ofMillis(1))));

@@ -93,8 +93,8 @@ class CountersTest {
 
   @Test
   @DisplayName(
-      "A member counts the elections that it begins and wins, and does not count a pre-vote as an"
-          + " election")
+      "A member's counters record the elections that it starts and wins, and do not include"
+          + " pre-votes in the elections")
   void wonElection() {
     member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE.plusNanos(2));
     assertEquals(Role.PRE_CANDIDATE, member.role());
@@ -153,15 +153,15 @@ class CountersTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("defeats")
-  @DisplayName("A member counts a lost election under the reason for the defeat")
+  @DisplayName("A member's counters record a lost election together with the reason for the defeat")
   void lostElection(String why, Defeat expected, Consumer<HandDrivenGroup> end) {
     assertLost(expected, member, end);
   }
 
   @Test
   @DisplayName(
-      "A member counts its election as interrupted if another initial member turns out to have a"
-          + " different member list")
+      "A member's counters record its election as INTERRUPTED if another initial member turns out"
+          + " to have a different member list")
   void foundersDiffer() {
     Configuration given = Configurations.bootstrap(PlayedPeers.MEMBERS);
     Configuration others = Configurations.bootstrap(PlayedPeers.MEMBERS.subList(1, 3));
@@ -176,8 +176,8 @@ class CountersTest {
 
   @Test
   @DisplayName(
-      "A member counts an election that ends before its own vote is durable as lost with"
-          + " BEFORE_OWN_VOTE")
+      "A member's counters record the defeat BEFORE_OWN_VOTE if its election ends before its own"
+          + " vote is durable")
   void beforeOwnVote() {
     disk.hang();
     member.beginElection();
@@ -218,7 +218,7 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName("A member counts a leadership that it gains by a hand-over as HANDED_OVER")
+  @DisplayName("A member's counters record a leadership gained through a hand-over as HANDED_OVER")
   void inherited() {
     inherit();
     member.answer("c", VoteRequest.class, Verdict.GRANTED);
@@ -228,8 +228,8 @@ class CountersTest {
 
   @Test
   @DisplayName(
-      "A member that wins an ordinary election after a failed hand-over counts the gain as"
-          + " NO_LEADER")
+      "A member's counters record the gain as NO_LEADER if the member wins an ordinary election"
+          + " after a failed hand-over")
   void inheritedInVain() {
     inherit();
     member.fail("b", VoteRequest.class);
@@ -271,7 +271,7 @@ class CountersTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("losses")
-  @DisplayName("A member counts a lost leadership under the reason for the loss")
+  @DisplayName("A member's counters record a lost leadership together with the reason for the loss")
   void lostLeadership(String why, Loss expected, Consumer<HandDrivenGroup> end) {
     member.lead();
     assertEquals(Map.of(), leaderships().lost());

@@ -134,8 +134,8 @@ class CustomTransportTest {
 
   @Test
   @DisplayName(
-      "A member with jobs whose transport does not support envelopes warns once and reports the"
-          + " problem in its health")
+      "If jobs are scheduled but the transport is not an EnvelopeTransport, the member warns once"
+          + " and reports the problem in its health")
   void noEnvelopes() throws Exception {
     TransportProvider wrapping =
         new TransportProvider() {
@@ -186,8 +186,8 @@ class CustomTransportTest {
 
   @Test
   @DisplayName(
-      "Over a custom transport, a member refuses an unauthenticated command, and its peer report"
-          + " fits the smallest message limit")
+      "A member with a custom transport refuses an unauthenticated remote command, but returns its"
+          + " peer report to a local caller")
   void operators() throws Exception {
     try (Election election = start(direct)) {
       OrderReply refusal = (OrderReply) ask(new ControlRequest.ResetRequest());

@@ -73,8 +73,8 @@ class DiagnosisTest {
 
   @Test
   @DisplayName(
-      "The TimeoutException of awaitLeader states how many voters are reachable and needed, and the"
-          + " state of each peer")
+      "The TimeoutException thrown by awaitLeader() reports how many voters are reachable and"
+          + " needed, and the state of each peer")
   void awaitLeader() {
     Election alone = start("a");
     Await.until(
@@ -99,8 +99,8 @@ class DiagnosisTest {
   @Test
   @Tag("real-time")
   @DisplayName(
-      "Once a quorum has started, the leader has no diagnosis, and the first member has logged no"
-          + " warning about the wait")
+      "Once a quorum has started, the leader does not diagnose any problem, and the first member"
+          + " has not warned about the wait")
   void silentPeers() throws Exception {
     Election first = start("a");
     Await.until("it misses a voter", () -> first.status().missingVoters() == 1, first::status);
@@ -157,8 +157,8 @@ class DiagnosisTest {
 
   @Test
   @DisplayName(
-      "A joining member without a cluster reports how to bootstrap a cluster and how to add the"
-          + " member")
+      "A joining member that has no cluster yet explains how to bootstrap a cluster and how to add"
+          + " the member to an existing cluster")
   void loneJoiner() {
     try (Election joiner =
         Election.builder("d")
@@ -193,7 +193,7 @@ class DiagnosisTest {
 
   @Test
   @DisplayName(
-      "A member warns if the members that it was started with differ from its stored configuration")
+      "A member warns if the member list passed at startup differs from its stored configuration")
   void givenAndOnRecord() {
     try (Election first = sole("place-1").start()) {
       // Before its list is confirmed another one that is given counts.
@@ -222,8 +222,8 @@ class DiagnosisTest {
 
   @Test
   @DisplayName(
-      "A member does not warn if the members that it was started with differ from the stored"
-          + " members only in priority")
+      "A member does not warn if the member list passed at startup differs from its stored"
+          + " configuration only in priorities")
   void sameMembers() throws IOException {
     try (Election first = sole("place-1").start()) {
       Await.until("it has led", first::isLeader);

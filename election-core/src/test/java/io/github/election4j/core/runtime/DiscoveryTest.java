@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A leader that follows a discovery service")
+@DisplayName("Membership updates from a discovery service with syncMembers()")
 class DiscoveryTest {
 
   private static final Duration OFTEN = Duration.ofMillis(50);
@@ -50,7 +50,7 @@ class DiscoveryTest {
 
   @Test
   @DisplayName(
-      "syncMembers changes the members when the supplier returns the same list twice in a row")
+      "syncMembers() updates the membership when the supplier returns the same list twice in a row")
   void follows() {
     Registration following =
         election.syncMembers(
@@ -66,7 +66,9 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("syncMembers changes nothing while consecutive results of the supplier differ")
+  @DisplayName(
+      "syncMembers() does not change the membership while consecutive results of the supplier"
+          + " differ")
   void wavering() {
     election.syncMembers(
         () -> asked.incrementAndGet() % 2 == 0 ? List.of(SELF) : List.of(SELF, WATCHER), OFTEN);
@@ -76,7 +78,8 @@ class DiscoveryTest {
 
   @Test
   @DisplayName(
-      "syncMembers calls the supplier again after it has thrown or has returned an invalid list")
+      "syncMembers() calls the supplier again after the supplier has thrown or returned an invalid"
+          + " list")
   void failing() {
     election.syncMembers(
         () ->
@@ -91,8 +94,8 @@ class DiscoveryTest {
 
   @Test
   @DisplayName(
-      "syncMembers stops calling the supplier when the registration is closed, even by the supplier"
-          + " itself")
+      "syncMembers() stops calling the supplier when the registration is closed, even by the"
+          + " supplier itself")
   void ended() {
     AtomicReference<Optional<Registration>> self = new AtomicReference<>(Optional.empty());
     Await.until("it leads", election::isLeader);
@@ -116,7 +119,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("syncMembers rejects an interval that is zero or negative")
+  @DisplayName("syncMembers() rejects an interval that is zero or negative")
   void howOften() {
     for (Duration wrong : List.of(Duration.ZERO, Duration.ofMillis(-1))) {
       assertThrows(

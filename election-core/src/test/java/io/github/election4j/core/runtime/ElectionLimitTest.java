@@ -40,8 +40,8 @@ class ElectionLimitTest {
 
   @Test
   @DisplayName(
-      "At the limit of open elections, a start fails before it touches the disk, and succeeds after"
-          + " an election is closed")
+      "At the limit of open elections, start() fails without touching the disk, and succeeds once"
+          + " another election is closed")
   void start() {
     Path state = directory.resolve("c");
     List<Election> open =
@@ -62,7 +62,8 @@ class ElectionLimitTest {
 
   @Test
   @DisplayName(
-      "startAll starts no member if the new and the open elections together would exceed the limit")
+      "startAll() does not start any member if the new and the open elections together would"
+          + " exceed the limit of open elections")
   void startAll() {
     Election open = member("a").volatileVotes().start();
     try {
@@ -84,7 +85,8 @@ class ElectionLimitTest {
 
   @Test
   @DisplayName(
-      "The limit of open elections also holds for starts that have all passed the early check")
+      "The limit of open elections is enforced even for concurrent starts that all passed the"
+          + " preliminary limit check")
   void concurrentStarts() {
     List<Host> acquired = List.of(hosts.acquire(), hosts.acquire());
     assertThrows(ElectionException.class, hosts::acquire);

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("The check of the order of events")
+@DisplayName("The test helper that checks the order of events")
 class EventOrderTest {
 
   private static final Started STARTED = new Started(0, Role.FOLLOWER);

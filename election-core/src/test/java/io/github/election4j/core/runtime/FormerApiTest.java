@@ -39,7 +39,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("Compatibility with programs written for preview 1")
+@DisplayName("Compatibility with programs written for preview release 1")
 @SuppressWarnings("deprecation")
 class FormerApiTest {
 
@@ -102,8 +102,8 @@ class FormerApiTest {
 
   @Test
   @DisplayName(
-      "Members elect a leader over a custom transport from preview 1, which does not identify the"
-          + " sender")
+      "Members elect a leader over a custom transport written for preview release 1, which does"
+          + " not identify the sender of a request")
   void transport() throws Exception {
     try (InMemoryNetwork network = new InMemoryNetwork()) {
       TransportProvider former = new FormerTransport(network);
@@ -114,8 +114,8 @@ class FormerApiTest {
 
   @Test
   @DisplayName(
-      "Members elect a leader from vote records of preview 1, whose incarnations were taken from a"
-          + " clock")
+      "Members elect a leader from vote records written by preview release 1, which derived"
+          + " incarnation numbers from a clock")
   void storedStarts(@TempDir Path directory) throws Exception {
     try (InMemoryNetwork network = new InMemoryNetwork()) {
       Leader leader =
@@ -147,7 +147,8 @@ class FormerApiTest {
   }
 
   @Test
-  @DisplayName("The methods of preview 1 that have since been renamed still work")
+  @DisplayName(
+      "The methods of preview release 1 still work under their old names after being renamed")
   void names(@TempDir Path directory) throws Exception {
     try (InMemoryNetwork network = new InMemoryNetwork();
         Election election =

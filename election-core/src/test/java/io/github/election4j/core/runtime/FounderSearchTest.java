@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Members that discover each other with expectMembers")
+@DisplayName("Members that discover each other with expectMembers()")
 class FounderSearchTest {
 
   private final InMemoryNetwork network = new InMemoryNetwork();
@@ -77,7 +77,7 @@ class FounderSearchTest {
 
   @Test
   @DisplayName(
-      "With expectMembers, a cluster is bootstrapped once enough members are discovered, and a"
+      "With expectMembers(), a cluster is bootstrapped once enough members are discovered, and a"
           + " later member waits to be added")
   void appearOneByOne() {
     appear("c");
@@ -100,8 +100,8 @@ class FounderSearchTest {
 
   @Test
   @DisplayName(
-      "With expectMembers, the diagnosis reports that the member is missing from the discovered"
-          + " list, or that discovery failed")
+      "With expectMembers(), a member's diagnosis reports that the member is missing from the"
+          + " discovered list, or that discovery failed")
   void notAmongThem() {
     Election x = start("x", () -> List.of(Member.of("a", "a"), Member.of("b", "b")));
     Election y =
@@ -120,8 +120,8 @@ class FounderSearchTest {
 
   @Test
   @DisplayName(
-      "With expectMembers, no leader is elected while the members discover different lists, and a"
-          + " leader is elected once they agree")
+      "With expectMembers(), a leader is elected only once all initial members discover the same"
+          + " member list")
   void differentPictures() {
     List<Member> abc = Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList();
     List<Member> bcd = Stream.of("b", "c", "d").map(id -> Member.of(id, id)).toList();
@@ -157,8 +157,8 @@ class FounderSearchTest {
 
   @Test
   @DisplayName(
-      "With expectMembers, members that start beside an existing cluster wait to be added, even if"
-          + " they have the lowest ids")
+      "With expectMembers(), new members that discover an existing cluster wait to be added, even"
+          + " if they have the lowest ids")
   void scaleUp() {
     Stream.of("x", "y", "z").forEach(this::appear);
     Await.until("one leads", () -> leading() == 1, members::values);

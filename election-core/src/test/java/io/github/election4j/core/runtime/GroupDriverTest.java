@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The driver of a leader")
+@DisplayName("A leader's handling of pauses and errors")
 class GroupDriverTest {
 
   private final HandDrivenGroup member = new HandDrivenGroup(new TestStore());
@@ -63,8 +63,8 @@ class GroupDriverTest {
 
   @Test
   @DisplayName(
-      "After a process pause, LeadershipLost has the time at which the lease expired, not the time"
-          + " at which that was noticed")
+      "After a process pause, LeadershipLost records when the lease expired, not when the expiry"
+          + " was detected")
   void momentOfLoss() {
     member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE.multipliedBy(6));
     member.awaitEvent(LeadershipLost.class);
@@ -77,7 +77,8 @@ class GroupDriverTest {
 
   @Test
   @DisplayName(
-      "A leader steps down if a reader has seen the lease expire before a step publishes a renewal")
+      "A leader steps down if another thread sees the lease as expired before the renewal is"
+          + " published")
   void renewalAfterSeenExpiry() {
     member.pass(HandDrivenGroup.HEARTBEAT);
     Duration left = Duration.ofNanos(member.view().remainingNanos(member.nanoTime()));
@@ -96,7 +97,7 @@ class GroupDriverTest {
 
   @Test
   @DisplayName(
-      "A leader fails if a full heap prevents its driver from taking steps for several lease"
+      "A leader fails if a full heap prevents its state machine from running for several lease"
           + " durations")
   void fullHeap() {
     member.platform().fillHeap();
@@ -108,7 +109,8 @@ class GroupDriverTest {
 
   @Test
   @DisplayName(
-      "An unexpected Error in the driver fails the member, and is not thrown to the calling thread")
+      "An unexpected Error while running the state machine makes the member fail, and is not"
+          + " propagated to the calling thread")
   void error() {
     member.platform().failNextReading();
     member.pass(Duration.ZERO);

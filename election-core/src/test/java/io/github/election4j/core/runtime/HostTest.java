@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each test has class loaders of its own, and so hosts that no other test uses. */
-@DisplayName("The host of a process")
+@DisplayName("The Host, which owns the threads that the elections of a process share")
 class HostTest {
 
   /** Starts a member that is alone. Called by name, since another class loader has this class. */
@@ -70,7 +70,9 @@ class HostTest {
   }
 
   @Test
-  @DisplayName("The host closes an election even while the closes of 200 other elections hang")
+  @DisplayName(
+      "The shared threads of a process can still close an election while 200 other elections hang"
+          + " during their close")
   void closesBesideMany() throws Exception {
     Host host = new Host(SystemPlatform.INSTANCE);
     CountDownLatch others = new CountDownLatch(1);
@@ -89,8 +91,8 @@ class HostTest {
 
   @Test
   @DisplayName(
-      "After its last user has released it, the host still runs the close of a failed election on a"
-          + " separate thread")
+      "A Host that has already been released still closes a failed election on a thread other than"
+          + " the caller's")
   void closesAfterItsEnd() throws Exception {
     Host host = new Host(SystemPlatform.INSTANCE);
     host.release();
@@ -165,8 +167,8 @@ class HostTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "The elections of a process share a fixed set of threads, which end when the last election is"
-          + " closed")
+      "The elections of a process share a fixed set of threads, which terminate when the last"
+          + " election is closed")
   void sharedByAll() throws Exception {
     try (URLClassLoader loader = loader()) {
       List<AutoCloseable> elections = new ArrayList<>();
@@ -187,7 +189,8 @@ class HostTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "Each class loader that loads the library has its own host, whose threads end independently")
+      "Each class loader that loads the library has its own shared threads, which terminate"
+          + " independently of other class loaders")
   void twoLoaders() throws Exception {
     try (URLClassLoader first = loader();
         URLClassLoader second = loader()) {

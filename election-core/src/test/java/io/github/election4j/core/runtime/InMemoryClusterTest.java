@@ -60,7 +60,7 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("InMemoryCluster.awaitLeader returns a leader that has already renewed its lease")
+  @DisplayName("InMemoryCluster.awaitLeader() returns a leader that has already renewed its lease")
   void leaderThatHolds() throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Leader leader = cluster.awaitLeader(PATIENCE);
@@ -70,7 +70,7 @@ class InMemoryClusterTest {
 
   @Test
   @DisplayName(
-      "resign returns the next leader even if the resigning leader's lease expires during the"
+      "resign() returns the next leader even if the resigning leader's lease expires during the"
           + " hand-over")
   void leaseEndsWhileResigning() throws Exception {
     CountDownLatch interrupted = new CountDownLatch(1);
@@ -114,8 +114,8 @@ class InMemoryClusterTest {
 
   @Test
   @DisplayName(
-      "With yieldAfter, the leadership of an InMemoryCluster returns to the member with the highest"
-          + " priority")
+      "With yieldAfter(), the leadership in an InMemoryCluster returns to the member with the"
+          + " highest priority")
   void leadershipReturns() throws Exception {
     Duration steady = Clusters.CALM.timing().maxElectionTimeout();
     try (InMemoryCluster cluster =
@@ -157,8 +157,8 @@ class InMemoryClusterTest {
 
   @Test
   @DisplayName(
-      "If InMemoryCluster.awaitLeader times out, the exception describes the members and gives the"
-          + " seed")
+      "If InMemoryCluster.awaitLeader() times out, the exception describes the members and"
+          + " includes the random seed")
   void noMajority() throws Exception {
     try (InMemoryCluster cluster = InMemoryCluster.builder().members(3).seed(77).start()) {
       cluster.crash("n2");
@@ -174,7 +174,7 @@ class InMemoryClusterTest {
 
   @Test
   @DisplayName(
-      "InMemoryCluster.member throws for a stopped member, and the message lists the running"
+      "InMemoryCluster.member() throws for a stopped member, and the message lists the running"
           + " members")
   void unknownMember() {
     try (InMemoryCluster cluster = Clusters.calm(2)) {
@@ -215,8 +215,8 @@ class InMemoryClusterTest {
 
   @Test
   @DisplayName(
-      "If a member of an InMemoryCluster cannot start, the start is undone, so a second attempt"
-          + " throws the same exception")
+      "If a member of an InMemoryCluster cannot start, the start is rolled back, so a second"
+          + " attempt throws the same exception")
   void startFails() throws Exception {
     InMemoryCluster.Builder broken =
         InMemoryCluster.builder()
@@ -241,7 +241,7 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("InMemoryCluster.close closes all members, and can be called twice")
+  @DisplayName("InMemoryCluster.close() closes all members, and can be called twice")
   void close() throws Exception {
     InMemoryCluster cluster = Clusters.calm(3);
     cluster.awaitLeader(PATIENCE);
@@ -269,8 +269,8 @@ class InMemoryClusterTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   @DisplayName(
-      "A crash interrupts the leader's job without a hand-over, even if the leader is the only"
-          + " member")
+      "InMemoryCluster.crash() interrupts the leader's job without a hand-over, even if the leader"
+          + " is the only member")
   void crashInterrupts(int size) throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(size)) {
       String leader = Clusters.agreed(cluster).id();

@@ -68,8 +68,8 @@ class InMemoryReplicasTest {
 
   @Test
   @DisplayName(
-      "In-memory replicas elect a leader, and admit a new process at the address of that leader"
-          + " after it has closed")
+      "In-memory replicas elect a leader, and admit a new replica at the leader's address after"
+          + " that leader has closed")
   void electAndReplaceTheLeader() {
     try (InMemoryNetwork network = new InMemoryNetwork()) {
       try {

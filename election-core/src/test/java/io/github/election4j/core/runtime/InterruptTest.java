@@ -40,7 +40,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("An interrupt ends awaitLeader, and the member keeps running")
+  @DisplayName("An interrupt aborts awaitLeader(), and the member keeps running")
   void duringAwaitLeader() throws Exception {
     cluster = Clusters.quick(3);
     cluster.awaitLeader(PATIENCE);
@@ -56,8 +56,8 @@ class InterruptTest {
 
   @Test
   @DisplayName(
-      "An interrupt ends a call of resign that waits for a task, and the member still gives up the"
-          + " leadership")
+      "An interrupt aborts a resign() call that is waiting for a task, and the member still gives"
+          + " up the leadership")
   void duringResign() throws Exception {
     cluster = Clusters.calm(3);
     Election leader = cluster.member(Clusters.agreed(cluster).id());
@@ -70,7 +70,7 @@ class InterruptTest {
 
   @Test
   @DisplayName(
-      "awaitLeader throws InterruptedException at once if the thread was interrupted before the"
+      "awaitLeader() throws InterruptedException at once if the thread was interrupted before the"
           + " call")
   void beforeTheCall() throws Exception {
     cluster = Clusters.quick(3);
@@ -91,7 +91,8 @@ class InterruptTest {
 
   @Test
   @DisplayName(
-      "close on an interrupted thread still closes the member, and preserves the interrupt status")
+      "close() on an interrupted thread still closes the member, and preserves the interrupt"
+          + " status")
   void duringClose() throws Exception {
     cluster = Clusters.calm(3);
     Election leader = cluster.member(Clusters.agreed(cluster).id());

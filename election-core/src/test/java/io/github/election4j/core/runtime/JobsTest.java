@@ -42,11 +42,11 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** The same tests for a real member and for a {@link ManualElection}. */
-@DisplayName("A job of runJobIfLeader")
+@DisplayName("Jobs started with runJobIfLeader()")
 class JobsTest {
 
   @Nested
-  @DisplayName("runJobIfLeader on a real member")
+  @DisplayName("runJobIfLeader() on a real member")
   class Real extends Contract {
     @Override
     Election leaderWith(Duration grace) {
@@ -61,8 +61,8 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "While a hand-over waits for a job of runJobIfLeader, the health and the status contain the"
-            + " job's name")
+        "While a hand-over waits for a runJobIfLeader() job, the member's health and status"
+            + " include the job's name")
     void isNamedInHandOver() throws Exception {
       Election leader = leaderWith(Contract.LONG);
       FutureTask<Boolean> call = super.start(leader, super::work);
@@ -82,7 +82,7 @@ class JobsTest {
   }
 
   @Nested
-  @DisplayName("runJobIfLeader on a ManualElection")
+  @DisplayName("runJobIfLeader() on a ManualElection")
   class Manual extends Contract {
     @Override
     Election leaderWith(Duration grace) {
@@ -167,7 +167,7 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "A hand-over waits for a running job of runJobIfLeader to finish, and no other job starts"
+        "A hand-over waits for a running runJobIfLeader() job to finish, and no other job starts"
             + " meanwhile")
     void finishes() throws Exception {
       Election leader = leaderWith(LONG);
@@ -186,7 +186,7 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "runJobIfLeader still runs jobs after a task has closed its own registration and then"
+        "runJobIfLeader() still runs jobs after a task has closed its own registration and then"
             + " thrown")
     void closedTaskDoesNotResign() throws Exception {
       Election leader = leaderWith(LONG);
@@ -211,8 +211,8 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "A member is ineligible for as long as a job of runJobIfLeader hangs beyond its grace"
-            + " period")
+        "A member is ineligible to lead for as long as a runJobIfLeader() job hangs beyond its"
+            + " grace period")
     void hanging() {
       Election leader = leaderWith(Duration.ofMillis(10));
       start(leader, job -> finish.acquireUninterruptibly());
@@ -226,7 +226,8 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "close lets a running job of runJobIfLeader finish, and awaitStop returns only afterwards")
+        "close() waits for a running runJobIfLeader() job to finish, and awaitStop() returns only"
+            + " afterwards")
     void finishesBeforeClose() throws Exception {
       Election leader = leaderWith(LONG);
       FutureTask<Boolean> call = start(leader, this::work);
@@ -249,8 +250,8 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "A nested runJobIfLeader still runs during a hand-over, even if the outer job has begun"
-            + " that hand-over")
+        "A nested runJobIfLeader() call still runs its job during a hand-over, even if the outer"
+            + " job started the hand-over")
     void nested() throws Exception {
       Election leader = leaderWith(LONG);
       finish.release();
@@ -268,8 +269,8 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "Nested jobs of runJobIfLeader are interrupted near the end of the grace period, and count"
-            + " as one run cut short")
+        "Nested runJobIfLeader() jobs are interrupted near the end of the grace period, and"
+            + " increment runsCutShort() only once")
     void graceEnds() throws Exception {
       Election leader = leaderWith(Duration.ofMillis(200));
       FutureTask<Boolean> call = start(leader, outer -> leader.runJobIfLeader("in", this::work));
@@ -283,7 +284,7 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "When the leadership is lost, runJobIfLeader throws JobCutShortException even if the"
+        "When the leadership is lost, runJobIfLeader() throws JobCutShortException even if the"
             + " interrupt causes an IOException")
     void loss() {
       Election leader = leaderWith(LONG);
@@ -298,7 +299,8 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "A job of runJobIfLeader is cut short at once if the leadership is lost during a hand-over")
+        "A runJobIfLeader() job is interrupted immediately if the leadership is lost during a"
+            + " hand-over")
     void lossDuringHandOver() {
       Election leader = leaderWith(LONG);
       FutureTask<Boolean> call = start(leader, this::work);
@@ -312,7 +314,8 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "A job of runJobIfLeader that returns because isValid() is false counts as cut short")
+        "runJobIfLeader() throws JobCutShortException if its job returns after seeing that"
+            + " isValid() is false")
     void stopsEarly() {
       Election leader = leaderWith(LONG);
       FutureTask<Boolean> call =
@@ -331,8 +334,8 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "A job of runJobIfLeader that throws during a hand-over without being interrupted counts as"
-            + " failed, not as cut short")
+        "A runJobIfLeader() job that throws during a hand-over without being interrupted is"
+            + " recorded as failed, not as cut short")
     void failsDuringHandOver() {
       Election leader = leaderWith(LONG);
       IOException failure = new IOException("on purpose");
@@ -353,7 +356,7 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "If a task calls runJobIfLeader, a hand-over interrupts the task only after the job has"
+        "If a task calls runJobIfLeader(), a hand-over interrupts the task only after the job has"
             + " finished")
     void inLoop() throws Exception {
       Election leader = leaderWith(LONG);
@@ -380,8 +383,8 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "If a job of runJobIfLeader inside a task is cut short, the task stays interrupted and does"
-            + " not count as failed")
+        "If a runJobIfLeader() job inside a task is interrupted, the task keeps the interrupt"
+            + " status and is not recorded as failed")
     void cutShortInLoop() {
       Election leader = leaderWith(LONG);
       leader.whileLeader(
@@ -404,7 +407,8 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "A task stays interrupted even if its job of runJobIfLeader has consumed the interrupt")
+        "A task keeps its interrupt status even if a runJobIfLeader() job inside the task has"
+            + " consumed the interrupt")
     void consumedInterrupt() {
       Election leader = leaderWith(LONG);
       leader.whileLeader(
@@ -424,8 +428,8 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "A job of runJobIfLeader counts as cut short if a hand-over makes it skip a nested"
-            + " runIfLeader")
+        "runJobIfLeader() throws JobCutShortException if a nested runIfLeader() call was skipped"
+            + " because of a hand-over")
     @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
     void skipsNestedTask() {
       Election leader = leaderWith(LONG);
@@ -443,7 +447,7 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("runJobIfLeader returns false in a task whose registration has been closed")
+    @DisplayName("runJobIfLeader() returns false in a task whose registration has been closed")
     void closedRegistration() {
       Election leader = leaderWith(LONG);
       Registration registration =
@@ -463,7 +467,7 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "Listeners receive LeadershipLost while a job of runJobIfLeader is still finishing, and the"
+        "Listeners receive LeadershipLost while a runJobIfLeader() job is still finishing, and the"
             + " member cannot lead again meanwhile")
     void listenersAndNextTerm() throws Exception {
       Election leader = leaderWith(LONG);
@@ -485,7 +489,7 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("A close during a hand-over waits for the running job of runJobIfLeader")
+    @DisplayName("Closing a member during a hand-over waits for the running runJobIfLeader() job")
     void closeDuringHandOver() {
       Election leader = leaderWith(LONG);
       start(leader, this::work);
@@ -508,7 +512,7 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "After a job of runJobIfLeader has failed, failing() stays true until a job with the same"
+        "After a runJobIfLeader() job has failed, failing() stays true until a job with the same"
             + " name succeeds")
     @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
     void failuresBelongToTheirJob() throws Exception {
@@ -530,8 +534,8 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "Unlike runJobIfLeader, runIfLeader is interrupted as soon as a hand-over begins, and"
-            + " returns true")
+        "Unlike runJobIfLeader(), runIfLeader() interrupts its task as soon as a hand-over begins,"
+            + " and still returns true")
     @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
     void runIfLeader() throws Exception {
       Election leader = leaderWith(LONG);
@@ -547,8 +551,8 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "An IOException caused by the interrupt of a hand-over does not count as a failure of a"
-            + " task or of runIfLeader")
+        "An IOException caused by a hand-over's interrupt is not recorded as a failure of a task"
+            + " or of a runIfLeader() call")
     @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
     void handOverIsNoFailure() throws Exception {
       Election leader = leaderWith(LONG);

@@ -138,8 +138,8 @@ class LastActsTest {
 
   @Test
   @DisplayName(
-      "A closed member whose task ignores the interrupt keeps listening until its lease has"
-          + " expired")
+      "A closed member whose task ignores the interrupt keeps its transport open until its lease"
+          + " has expired")
   void closed() throws Exception {
     ends(
         SHORT_LEASE,
@@ -166,8 +166,8 @@ class LastActsTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "If the transport fails while a step is stuck, the member is FAILED and its lease has expired"
-          + " before it releases the transport")
+      "If the transport fails while the state machine is stuck, the member releases the transport"
+          + " only after the lease has expired")
   void failedDuringStep() throws Exception {
     // The member must stay the leader, because the steps of a follower publish no view.
     ends(

@@ -81,8 +81,7 @@ class LifeLineTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A member whose disk hangs from the beginning still starts, emits a warning, and can be"
-          + " closed")
+      "A member whose disk hangs at startup still starts, emits a warning, and can be closed")
   void hangsFromTheStart() {
     TestStore store = new TestStore();
     store.hang();

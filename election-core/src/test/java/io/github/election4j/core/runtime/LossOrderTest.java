@@ -52,8 +52,8 @@ class LossOrderTest {
 
   @Test
   @DisplayName(
-      "When a leadership ends, it first becomes invalid, then its tasks are interrupted, and then"
-          + " the listeners are notified")
+      "When the leadership is lost, the Leadership becomes invalid first, then tasks are"
+          + " interrupted, and then listeners are notified")
   void order() {
     CompletableFuture<Thread> task = new CompletableFuture<>();
     CountDownLatch running = new CountDownLatch(3);
@@ -103,8 +103,8 @@ class LossOrderTest {
 
   @Test
   @DisplayName(
-      "LeadershipLost has a later time than LeadershipGained, even if the process paused before"
-          + " both events")
+      "The timestamp of LeadershipLost is later than the timestamp of LeadershipGained, even if"
+          + " the process paused before both events")
   void times() {
     try (HandDrivenGroup member = new HandDrivenGroup(new TestStore())) {
       member.campaign();
@@ -119,7 +119,7 @@ class LossOrderTest {
   }
 
   @Test
-  @DisplayName("The times of the events never decrease while a member gains the leadership")
+  @DisplayName("Event timestamps never decrease while a member gains the leadership")
   void neverBack() {
     try (HandDrivenGroup member = new HandDrivenGroup(new TestStore())) {
       member.campaign();

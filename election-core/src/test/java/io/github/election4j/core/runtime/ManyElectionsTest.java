@@ -43,7 +43,8 @@ class ManyElectionsTest {
 
   @Test
   @DisplayName(
-      "Neither the number of threads nor the heap grows while a cluster holds many elections")
+      "Neither the thread count nor the heap usage grows while a cluster goes through many"
+          + " elections")
   void nothingGrows() throws Exception {
     try (InMemoryCluster cluster =
         InMemoryCluster.builder().members(3).each((id, builder) -> fast(builder)).start()) {

@@ -32,8 +32,8 @@ class ManyGroupsLogTest {
 
   @Test
   @DisplayName(
-      "A process with many groups logs fewer lines than it has groups for the start, unreachable"
-          + " peers and the close")
+      "A process with many groups logs fewer lines than it has groups when it starts, cannot reach"
+          + " its peers, and closes")
   void deadPeer() throws Exception {
     Process process =
         OtherJvm.start(

@@ -103,7 +103,7 @@ class MembersChangeTest {
 
   @Test
   @DisplayName(
-      "A follower refuses updateMembers with a NotLeaderException that identifies the leader")
+      "On a follower, updateMembers() throws a NotLeaderException that identifies the leader")
   void onFollower() {
     Election follower = cluster.member(follower());
     Await.until("it knows the leader", () -> follower.leader().isPresent());
@@ -117,8 +117,8 @@ class MembersChangeTest {
 
   @Test
   @DisplayName(
-      "updateMembers returns the new members, and each step of the change is reported once when it"
-          + " is confirmed")
+      "updateMembers() returns the new member list, and MembersConfirmed is emitted once for each"
+          + " step of the change")
   void reported() throws Exception {
     cluster.join("n4");
     List<Member> inForce = leader.updateMembers(foundersAnd(ABSENT), PATIENCE);
@@ -149,8 +149,8 @@ class MembersChangeTest {
 
   @Test
   @DisplayName(
-      "If updateMembers times out, the exception states the current configuration, and the leader"
-          + " continues the change")
+      "If updateMembers() times out, the exception states the current configuration, and the"
+          + " leader continues the change")
   void late() throws Exception {
     TimeoutException late =
         assertThrows(
@@ -165,7 +165,7 @@ class MembersChangeTest {
 
   @Test
   @DisplayName(
-      "If updateMembers is interrupted, the exception states the current configuration, and the"
+      "If updateMembers() is interrupted, the exception states the current configuration, and the"
           + " call can be repeated")
   void cancelled() throws Exception {
     FutureTask<List<Member>> change =
@@ -183,7 +183,7 @@ class MembersChangeTest {
 
   @Test
   @DisplayName(
-      "If the leader is lost during updateMembers, the exception states the current configuration,"
+      "If the leadership is lost during updateMembers(), the exception states the configuration,"
           + " and the next leader can finish the change")
   void leaderLost() throws Exception {
     FutureTask<List<Member>> change =
@@ -215,8 +215,8 @@ class MembersChangeTest {
 
   @Test
   @DisplayName(
-      "A leader that removes itself with updateMembers completes the change, hands over and becomes"
-          + " an observer")
+      "A leader that removes itself with updateMembers() completes the change, hands over and"
+          + " becomes an observer")
   void leaderRemoved() throws Exception {
     List<Member> others =
         voters("n1", "n2", "n3").stream()
@@ -233,8 +233,7 @@ class MembersChangeTest {
 
   @Test
   @DisplayName(
-      "updateMembers adds an observer that knows the leader, and can later promote it to a voter"
-          + " and demote it again")
+      "updateMembers() can add a non-voting observer, promote it to a voter and demote it again")
   void observer() throws Exception {
     Election joined = cluster.join("n4");
     List<Member> inForce = leader.updateMembers(foundersAnd(ABSENT.asObserver()), PATIENCE);
@@ -251,7 +250,7 @@ class MembersChangeTest {
 
   @Test
   @DisplayName(
-      "A leader that sets its own priority to 0 with updateMembers hands over and becomes a"
+      "A leader that sets its own priority to 0 with updateMembers() hands over and becomes a"
           + " follower")
   void leaderBecomesWitness() throws Exception {
     Member witness = Member.of(first.id(), first.id()).withPriority(0);
@@ -262,7 +261,7 @@ class MembersChangeTest {
 
   @Test
   @DisplayName(
-      "updateMembers refuses a change that would leave fewer voters than the minimum quorum")
+      "updateMembers() refuses a change that would leave fewer voters than the minimum quorum")
   void minimumQuorum() throws Exception {
     cluster.close();
     elect(3);
@@ -287,7 +286,8 @@ class MembersChangeTest {
 
   @Test
   @DisplayName(
-      "If all members call syncMembers, only the leader calls its supplier and changes the members")
+      "If all members call syncMembers(), only the leader calls its supplier and changes the"
+          + " members")
   void followed() {
     Map<String, AtomicInteger> asked = new ConcurrentHashMap<>();
     for (Election member : cluster.members()) {

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The observations of a member")
+@DisplayName("Observations that a member reports to an ElectionObserver")
 class ObservationsTest {
 
   private static final Duration BOUND = Await.TIMEOUT;
@@ -119,7 +119,8 @@ class ObservationsTest {
 
   @Test
   @DisplayName(
-      "An observer receives Started as the first event and Stopped as the last, and is then closed")
+      "An ElectionObserver receives Started as the first event and Stopped as the last, and is"
+          + " then closed")
   void fromStartToEnd() {
     Election first = members.get("a");
     first.close();
@@ -133,8 +134,8 @@ class ObservationsTest {
 
   @Test
   @DisplayName(
-      "An observer that blocks delays neither the election nor the close of its member, and"
-          + " receives the events later")
+      "An ElectionObserver that blocks delays neither the election nor the close of its member,"
+          + " and receives the events later")
   void blocked() throws Exception {
     CountDownLatch release = new CountDownLatch(1);
     Observed late = new Observed();
@@ -166,8 +167,8 @@ class ObservationsTest {
 
   @Test
   @DisplayName(
-      "An observer sees the beginning and the successful end of a campaign, and the durable write"
-          + " for it")
+      "An ElectionObserver is notified of the start of a campaign, its durable write and its"
+          + " successful end")
   void campaign() {
     Observed observed = observers.get(leader());
     Await.until("its gain is told", () -> gains(observed) > 0, () -> observed);
@@ -200,7 +201,9 @@ class ObservationsTest {
   }
 
   @Test
-  @DisplayName("An observer sees a hand-over, with its duration and whether the lease was released")
+  @DisplayName(
+      "An ElectionObserver is notified of a hand-over, including its duration and whether the"
+          + " lease was released")
   void handOver() throws Exception {
     String leader = leader();
     Observed observed = observers.get(leader);
@@ -217,7 +220,7 @@ class ObservationsTest {
 
   @Test
   @DisplayName(
-      "The observer of a follower receives HeartbeatLate when the leader's heartbeat is delayed")
+      "A follower's ElectionObserver receives HeartbeatLate when the leader's heartbeat is delayed")
   void late() throws Exception {
     Duration interval = Clusters.CALM.timing().heartbeatInterval();
     String leader = leader();
@@ -232,8 +235,8 @@ class ObservationsTest {
 
   @Test
   @DisplayName(
-      "An observer receives RequestRefused, with the sender and the reason, when its member refuses"
-          + " a request")
+      "An ElectionObserver receives RequestRefused, with the sender and the reason, when its"
+          + " member refuses a request")
   void refused() throws Exception {
     PeerReply reply;
     try (Transport stranger =

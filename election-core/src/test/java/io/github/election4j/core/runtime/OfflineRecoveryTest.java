@@ -73,7 +73,7 @@ class OfflineRecoveryTest {
 
   @Test
   @DisplayName(
-      "Offline recovery begins a new era of terms, above all fencing tokens of the lost cluster")
+      "Offline recovery raises the term above every fencing token that the lost cluster has issued")
   void termIsRaised() throws IOException {
     save("a");
     Recovered recovered =
@@ -94,8 +94,8 @@ class OfflineRecoveryTest {
 
   @Test
   @DisplayName(
-      "Offline recovery stores the longest possible promise of the lost cluster, so that no member"
-          + " becomes active too early")
+      "Offline recovery stores the longest lease that the lost cluster may have granted, so that"
+          + " no new leader becomes active too early")
   void promiseIsRespected() throws IOException {
     save("a");
     List<Member> alone = List.of(Member.of("a", "h:1"));
@@ -125,7 +125,7 @@ class OfflineRecoveryTest {
 
   @Test
   @DisplayName(
-      "Offline recovery and a start both complete on an interrupted thread, and preserve the"
+      "Offline recovery and start() both complete on an interrupted thread, and preserve the"
           + " interrupt status")
   void interrupted() throws Exception {
     List<Member> alone = List.of(Member.of("a", "a"));
@@ -151,8 +151,8 @@ class OfflineRecoveryTest {
 
   @Test
   @DisplayName(
-      "Offline recovery refuses a member list without the owner of the state directory, and the"
-          + " message gives the owner's id")
+      "Offline recovery refuses a member list that omits the member that owns the state directory,"
+          + " and reports that member's id")
   void ownerMustStay() throws IOException {
     save("a");
     VoteRecord before = load("a");
@@ -189,8 +189,8 @@ class OfflineRecoveryTest {
 
   @Test
   @DisplayName(
-      "Offline recovery of a record with the highest possible term is refused, unless the operator"
-          + " specifies the era")
+      "Offline recovery refuses a vote record with the highest possible term, unless the operator"
+          + " specifies an era (a range of terms)")
   void lastTerm() throws IOException {
     List<Member> alone = List.of(Member.of("a", "h:1"));
     spoil(WireLimits.MAX_TERM, record("a").configuration(), 150 * MILLISECOND);
@@ -211,7 +211,7 @@ class OfflineRecoveryTest {
 
   @ParameterizedTest
   @ValueSource(ints = {-1, 0, ElectionRecovery.LAST_ERA + 1})
-  @DisplayName("Offline recovery refuses an era that is out of range")
+  @DisplayName("Offline recovery refuses an era (a range of terms) whose number is out of bounds")
   void noEra(int era) throws IOException {
     save("a");
     List<Member> alone = List.of(Member.of("a", "h:1"));
@@ -223,7 +223,9 @@ class OfflineRecoveryTest {
   }
 
   @Test
-  @DisplayName("ElectionRecovery.LAST_ERA equals the last era of the state machine")
+  @DisplayName(
+      "ElectionRecovery.LAST_ERA matches the highest range of terms that the state machine"
+          + " supports")
   void lastEra() {
     assertEquals(Recovery.LAST_ERA, ElectionRecovery.LAST_ERA);
   }
@@ -243,8 +245,8 @@ class OfflineRecoveryTest {
 
   @Test
   @DisplayName(
-      "Offline recovery of several groups ranks the members for each group, and keeps explicit"
-          + " priorities and witnesses")
+      "Offline recovery of several groups assigns member priorities per group, and keeps explicit"
+          + " priorities, including priority 0")
   void ranks() throws IOException {
     List<String> groups = List.of("g1", "g2", "g3", "g4");
     for (String group : groups) {

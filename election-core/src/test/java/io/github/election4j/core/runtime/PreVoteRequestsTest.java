@@ -16,7 +16,7 @@ import io.github.election4j.wire.Verdict;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A pre-vote")
+@DisplayName("Sending of pre-vote requests")
 class PreVoteRequestsTest {
 
   @Test
@@ -38,8 +38,8 @@ class PreVoteRequestsTest {
 
   @Test
   @DisplayName(
-      "A pre-vote that is still waiting for a campaign permit does not delay the heartbeats of a"
-          + " member that has been elected")
+      "A pre-vote that is still queued by the limit on concurrent campaigns does not delay"
+          + " heartbeats once the member is elected")
   void electedMeanwhile() {
     try (HandDrivenGroup member = new HandDrivenGroup(new NonBlockingVoteStore.Volatile())) {
       DriverParts.occupyAllCampaigns(member.parts().host().environment(), "b", "c");

@@ -22,8 +22,8 @@ class ProposalTest {
   @ParameterizedTest
   @CsvSource({"b, 8, false", "c, 8, true", "b, 9, true", "a, 7, false"})
   @DisplayName(
-      "A membership change passed to a successor is abandoned if another member leads the next"
-          + " term, or any member leads a later term")
+      "A membership change passed to a successor is abandoned if another member wins the next"
+          + " term, or if a later term has a leader")
   void abandoned(String leader, long term, boolean abandoned) {
     NodeView view =
         new NodeView(

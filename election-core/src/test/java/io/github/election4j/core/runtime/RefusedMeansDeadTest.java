@@ -59,8 +59,8 @@ class RefusedMeansDeadTest {
 
   @Test
   @DisplayName(
-      "With refusedMeansDead, a follower campaigns at once if a connection to the leader's current"
-          + " incarnation is refused")
+      "With refusedMeansDead(true), a follower campaigns immediately if a connection to the"
+          + " current leader process is refused")
   void stated() throws Exception {
     try (Election election = following(true)) {
       transport.handler().refused("b", START_OF_B - 1);
@@ -74,8 +74,8 @@ class RefusedMeansDeadTest {
 
   @Test
   @DisplayName(
-      "Without refusedMeansDead, a follower does not treat a refused connection as proof that the"
-          + " leader is dead")
+      "With refusedMeansDead(false), a follower does not start an election just because a"
+          + " connection to the leader is refused")
   void notStated() throws Exception {
     try (Election election = following(false)) {
       transport.handler().refused("b", START_OF_B);

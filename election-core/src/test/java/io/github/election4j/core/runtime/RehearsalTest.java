@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 6 rule 8. */
-@DisplayName("The rehearsal of elections")
+@DisplayName("The rehearsal, which warms up the failover code with in-memory elections")
 class RehearsalTest {
 
   private static final Member SELF = Member.of("a", "a");
@@ -130,8 +130,8 @@ class RehearsalTest {
 
   @Test
   @DisplayName(
-      "A process rehearses elections once, after a leader is known, and the application's listener"
-          + " receives no events from them")
+      "A process runs its warm-up elections once, after a leader is known, and the application's"
+          + " listener does not receive their events")
   void rehearses() {
     prepare(() -> {});
     parts.blocking().start(true);
@@ -154,7 +154,7 @@ class RehearsalTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("A process does not rehearse elections if the rehearsal is disabled")
+  @DisplayName("A process does not run warm-up elections if rehearse(false) is set")
   void doesNot() {
     HostRegistry hosts = new HostRegistry(SystemPlatform.INSTANCE);
     try (Election member = new CoreElectionEngine(hosts).start(plan(users(false)))) {
@@ -167,8 +167,8 @@ class RehearsalTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A member that closes before a leader is known leaves the rehearsal to another member of the"
-          + " process")
+      "If a member closes before a leader is known, another member of the process can still run"
+          + " the warm-up elections")
   void leftToAnother() {
     prepare(() -> {});
     parts.blocking().submit(new Input.CloseRequested());
@@ -178,7 +178,7 @@ class RehearsalTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("A rehearsal stops when the real member begins an election")
+  @DisplayName("The warm-up elections stop when the real member starts an election")
   void stops() {
     prepare(() -> parts.blocking().submit(new Input.ResetRequested()));
     parts.blocking().start(true);
@@ -189,7 +189,7 @@ class RehearsalTest {
   }
 
   @Test
-  @DisplayName("A rehearsal whose members never elect a leader ends at its time limit")
+  @DisplayName("The warm-up elections stop at their time limit if they never produce a leader")
   void endsWithoutAnElection() {
     ElectionEngine deaf =
         new Watched(() -> {}) {
@@ -209,7 +209,7 @@ class RehearsalTest {
   }
 
   @Test
-  @DisplayName("A member closes without waiting for a rehearsal that hangs")
+  @DisplayName("A member closes without waiting for a warm-up election that hangs")
   void closes() throws InterruptedException {
     CountDownLatch hangs = new CountDownLatch(1);
     CountDownLatch goesOn = new CountDownLatch(1);

@@ -44,8 +44,8 @@ class RehearsedClassesTest {
 
   @Test
   @DisplayName(
-      "After a rehearsal, a failover loads no class of the library and links none of its call"
-          + " sites")
+      "After the warm-up elections, a failover does not load any class of the library or link any"
+          + " of its call sites")
   void rehearsed(TestReporter reporter) throws Exception {
     List<String> met = met(true);
     reporter.publishEntry("met after a rehearsal", met.toString());
@@ -54,8 +54,8 @@ class RehearsedClassesTest {
 
   @Test
   @DisplayName(
-      "Without a rehearsal, a failover loads or links dozens of the library's classes and call"
-          + " sites, so the measurement works")
+      "Without warm-up elections, a failover loads or links dozens of library classes and call"
+          + " sites, which validates the measurement")
   void notRehearsed(TestReporter reporter) throws Exception {
     List<String> met = met(false);
     long ours = met.stream().filter(RehearsedClassesTest::isOurs).count();

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Heartbeats that the transport repeats")
+@DisplayName("Heartbeats that the transport repeats automatically")
 class RepeatedHeartbeatTest {
 
   private final HandDrivenGroup member = new HandDrivenGroup(new TestStore());
@@ -55,7 +55,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("A follower counts its election timeout from the latest repeated heartbeat")
+  @DisplayName(
+      "A follower measures its election timeout from the latest heartbeat that the transport has"
+          + " repeated")
   void follower() {
     Repeated heartbeat = follow();
     for (int beat = 0; beat < 20; beat++) {
@@ -75,8 +77,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "A follower refuses a pre-vote because of a recent repeated heartbeat, and the repetition"
-          + " continues")
+      "A follower refuses a pre-vote after a recent repeated heartbeat, and its transport keeps"
+          + " answering heartbeats automatically")
   void preVote() {
     Repeated heartbeat = follow();
     member.passUnnoticed(HandDrivenGroup.HEARTBEAT.multipliedBy(9));
@@ -91,8 +93,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "A follower ends the repetition of heartbeats before it handles a vote request, which could"
-          + " change its reply")
+      "A follower stops its transport's automatic heartbeat replies before it handles a vote"
+          + " request")
   void otherInput() {
     Repeated heartbeat = follow();
     member.passUnnoticed(HandDrivenGroup.HEARTBEAT.multipliedBy(9));
@@ -107,8 +109,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "A pre-vote ends the repetition of heartbeats if it comes from the leader or carries a newer"
-          + " configuration")
+      "A follower stops its transport's automatic heartbeat replies if a pre-vote comes from the"
+          + " leader or carries a newer configuration")
   void preVoteWithNews() {
     Repeated first = follow();
     member.ask(member.preVoteRequest("b", 8));
@@ -136,8 +138,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "A follower ends the repetition of heartbeats when it suspects its leader, but not when it"
-          + " loses another peer")
+      "A follower stops its transport's automatic heartbeat replies when it suspects that the"
+          + " leader has failed, but not another peer")
   void otherPeerIsLost() {
     Repeated heartbeat = follow();
 
@@ -151,8 +153,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "While the transport repeats heartbeats, the leader sends none itself, and each repeated"
-          + " reply renews its lease")
+      "While the transport repeats heartbeats automatically, the leader does not send its own, and"
+          + " each reply renews the lease")
   void leader() {
     member.lead();
     ReplyReceiver toPeer = member.repeatTo("b", ended::incrementAndGet);
@@ -172,7 +174,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "A leader keeps its lease when its only repetition of heartbeats ends after a long time")
+      "A leader keeps its lease when the transport stops after repeating heartbeats to a single"
+          + " peer for a long time")
   void leaderGoesOn() {
     member.lead();
     ReplyReceiver toPeer = member.repeatTo("b", ended::incrementAndGet);
@@ -189,8 +192,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "While heartbeats to one peer are repeated, a leader keeps calling another peer, unless it is"
-          + " suspected and a call has failed")
+      "While the transport repeats heartbeats to one peer, the leader skips another peer only if"
+          + " that peer is suspected and a call failed")
   void otherPeer() {
     member.lead();
     ReplyReceiver toB = member.repeatTo("b", ended::incrementAndGet);
@@ -219,7 +222,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "A leader ends all repetitions of heartbeats before it sends a membership change to any peer")
+      "A leader stops all automatically repeated heartbeats before it sends a membership change to"
+          + " any peer")
   void membersChange() {
     List<Long> sentBeforeEnd = new CopyOnWriteArrayList<>();
     member.lead();
@@ -239,8 +243,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "A leader resumes plain heartbeats if the transport reports the end of a repetition before"
-          + " its beginning")
+      "A leader resumes sending heartbeats itself if the transport reports that it stopped"
+          + " repeating them before reporting that it started")
   void endBeforeBeginning() {
     member.lead();
     member.repeatTo("b", ReplyReceiver::repliesNoMore, () -> {});
@@ -252,7 +256,8 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("A leader ends the repetition of heartbeats when its lease expires")
+  @DisplayName(
+      "A leader stops the transport's automatically repeated heartbeats when the lease expires")
   void leaseEnds() {
     member.lead();
     member.repeatTo("b", ended::incrementAndGet);
@@ -266,8 +271,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "The repeated replies of an observer do not renew the lease while the observer's promotion is"
-          + " being written")
+      "An observer's automatic heartbeat replies do not renew the lease while its promotion to"
+          + " voter is being written to disk")
   void promotionOnSlowDisk() {
     TestStore disk = new TestStore();
     List<Member> promoted = new ArrayList<>(PlayedPeers.MEMBERS);
@@ -298,8 +303,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "A sole voter sends plain heartbeats to its observer again after a stall has ended their"
-          + " repetition")
+      "A cluster's only voter resumes sending heartbeats to its observer after a long pause has"
+          + " stopped the automatic heartbeats")
   void soleVoterAfterStall() {
     Configuration members = bootstrappedWith(PlayedPeers.MEMBERS.subList(0, 2), Set.of("b"));
     try (HandDrivenGroup leader = new HandDrivenGroup(new TestStore(), members)) {
@@ -324,8 +329,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "A follower also ends the repetition of heartbeats before it handles a postponed election"
-          + " timer")
+      "A follower stops its transport's automatic heartbeat replies before it handles an election"
+          + " timeout that was postponed")
   void postponedTimer() {
     follow();
     DriverParts.occupyAllCampaigns(member.parts().host().environment(), "b", "c");
@@ -350,7 +355,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "A beat that races with the end of one repetition does not count for the next repetition")
+      "A late heartbeat from a cancelled series of repeated heartbeats does not reset the"
+          + " follower's election timeout")
   void lateBeatOfEndedRepetition() {
     Repeated first = follow();
     member.hear(member.heartbeat("b", 7));
@@ -378,8 +384,8 @@ class RepeatedHeartbeatTest {
 
   @Test
   @DisplayName(
-      "A heartbeat that carries a configuration is not repeated, but later heartbeats without a"
-          + " configuration are")
+      "A leader lets the transport repeat a heartbeat automatically only if the heartbeat does not"
+          + " carry a configuration")
   void heartbeatWithConfiguration() {
     member.lead();
     member.repeatTo("b", ended::incrementAndGet);

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The addresses are those of the in-memory network. On loopback they count as this machine's. */
-@DisplayName("A replica whose list contains another address of its machine")
+@DisplayName(
+    "A replica that moves to another local address because the replica list contains that address")
 class ReplicaMoverTest {
 
   private static final String FIRST = "127.0.0.1:1";
@@ -83,8 +84,8 @@ class ReplicaMoverTest {
 
   @Test
   @DisplayName(
-      "A replica moves to the listed address of its machine, frees its old address, and keeps its"
-          + " tasks, listeners and waiting calls")
+      "A replica moves to the local address in the replica list, frees its old address, and keeps"
+          + " its tasks, listeners and pending calls")
   void moves() throws Exception {
     CompletableFuture<List<String>> published = new CompletableFuture<>();
     CompletableFuture<Void> ran = new CompletableFuture<>();
@@ -111,8 +112,8 @@ class ReplicaMoverTest {
 
   @Test
   @DisplayName(
-      "A moving replica skips a listed address that is in use, and takes the next address without"
-          + " waiting for the staleness")
+      "A replica that changes its address skips a listed address that is in use, and binds to the"
+          + " next without waiting for replicaStaleness")
   void takesAFreeAddress() throws Exception {
     Transport other = occupy(SECOND);
     Election replica =
@@ -127,7 +128,7 @@ class ReplicaMoverTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A replica stays at its address while the only listed address of its machine is in use, and"
+      "A replica keeps its address while the only local address in the replica list is in use, and"
           + " moves when that address is free")
   void waitsForTheAddress() throws Exception {
     Transport other = occupy(SECOND);
@@ -144,7 +145,8 @@ class ReplicaMoverTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A replica does not move if its lookups alternate between two addresses of its machine")
+      "A replica keeps its address if successive lookups of the replica list alternate between two"
+          + " local addresses")
   void doesNotFlap() {
     List<String> seen = new CopyOnWriteArrayList<>();
     CompletableFuture<Election> started = new CompletableFuture<>();
@@ -163,7 +165,7 @@ class ReplicaMoverTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("A replica does not move away from an address that was set with replicaAddress")
+  @DisplayName("A replica does not move away from an address that was set with replicaAddress()")
   void keepsAChosenAddress() {
     Election replica = start(replica(count -> List.of(SECOND)).replicaAddress(FIRST));
     awaitLookups(3);
@@ -175,8 +177,8 @@ class ReplicaMoverTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A replica that belongs to a cluster does not move, even if its list changes to another"
-          + " address of its machine")
+      "A replica that belongs to a cluster keeps its address, even if the replica list changes to"
+          + " another local address")
   void keepsItsCluster() {
     CompletableFuture<List<String>> later = new CompletableFuture<>();
     Election replica = start(replica(count -> later.getNow(List.of(FIRST))));
@@ -190,7 +192,9 @@ class ReplicaMoverTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("A replica that has moved to another address begins its bootstrap delay again")
+  @DisplayName(
+      "A replica that has moved to another address restarts its waiting period before"
+          + " bootstrapping a cluster")
   void waitsAgain() throws Exception {
     Duration staleness = Duration.ofMillis(1500);
     AtomicLong listedNanos = new AtomicLong();

@@ -120,8 +120,8 @@ class RequestsTest {
 
   @Test
   @DisplayName(
-      "A status reply contains no identities, and contains addresses only for local callers and"
-          + " authenticated operators")
+      "A status reply omits the members' disk identities, and includes addresses only for local"
+          + " callers and authenticated operators")
   void keepsToItself() throws Exception {
     try (Election election = leading()) {
       assertTrue(election.isLeader());
@@ -138,8 +138,8 @@ class RequestsTest {
 
   @Test
   @DisplayName(
-      "A member sends its peer report, which contains addresses, only to callers that may send"
-          + " commands")
+      "A member sends its peer report, which contains addresses, only to callers that are allowed"
+          + " to send admin commands")
   void tellsOfPeers() throws Exception {
     try (Election alone = member("a", "b").start()) {
       PeersReply reply =
@@ -153,7 +153,7 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("By default, a member accepts commands only from its own machine")
+  @DisplayName("By default, a member accepts admin commands only from its own machine")
   void loopbackOnly() throws Exception {
     try (Election election = leading()) {
       for (ControlRequest order : ORDERS) {
@@ -171,8 +171,8 @@ class RequestsTest {
 
   @Test
   @DisplayName(
-      "A member accepts commands only from authenticated operators with AllowAdmin.TLS, and from"
-          + " nobody with AllowAdmin.NONE")
+      "A member accepts admin commands only from authenticated operators with AllowAdmin.TLS, and"
+          + " from nobody with AllowAdmin.NONE")
   void otherChoices() throws Exception {
     for (AllowAdmin chosen : List.of(AllowAdmin.TLS, AllowAdmin.NONE)) {
       try (Election election = member("a").allowAdmin(chosen).start()) {
@@ -188,8 +188,8 @@ class RequestsTest {
 
   @Test
   @DisplayName(
-      "A member accepts an envelope only if the caller is the envelope's sender and presents that"
-          + " sender's identity")
+      "A member accepts an Envelope only if the caller is the sender named in the Envelope and"
+          + " presents that sender's identity")
   void envelopes() {
     try (Election election = leading()) {
       String self = election.status().memberId();
@@ -226,8 +226,8 @@ class RequestsTest {
 
   @Test
   @DisplayName(
-      "A leader refuses a transfer request for an unknown member with the reason, and keeps"
-          + " leading")
+      "A leader refuses a request to transfer the leadership to an unknown member, states the"
+          + " reason, and keeps leading")
   void transferToStranger() throws Exception {
     try (Election election = leading()) {
       OrderReply reply = order(new TransferRequest("nobody"), HERE);
@@ -321,7 +321,8 @@ class RequestsTest {
 
   @Test
   @DisplayName(
-      "A member refuses a request in a peer's name if the transport reports a different caller")
+      "A member refuses a request that claims to come from a peer if the transport identifies a"
+          + " different caller")
   void whoSpeaks() throws Exception {
     try (Election election = leading()) {
       PreVoteRequest request = preVoteOf("b", status(HERE).configuration());

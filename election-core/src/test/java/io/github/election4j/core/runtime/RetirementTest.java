@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("Election.retire")
+@DisplayName("Election.retire()")
 @Timeout(120)
 final class RetirementTest {
 
@@ -69,8 +69,8 @@ final class RetirementTest {
 
   @Test
   @DisplayName(
-      "Election.retire removes closed groups while other groups run, and removes nothing if a given"
-          + " group is open")
+      "Election.retire() removes closed groups while other groups run, and removes nothing if any"
+          + " of the specified groups is open")
   void besideOthers() {
     Path state = folder.resolve("a");
     assertEquals(List.of(), Election.groupsOnRecord(state));
@@ -91,7 +91,7 @@ final class RetirementTest {
   }
 
   @Test
-  @DisplayName("A group that starts again after Election.retire begins at term 1")
+  @DisplayName("A group that starts again after Election.retire() begins at term 1")
   void termsStartAgain() {
     for (int round = 0; round < 2; round++) {
       try (Election election = start("a", "g", "a")) {
@@ -104,8 +104,8 @@ final class RetirementTest {
 
   @Test
   @DisplayName(
-      "Design 5: a member that returns after Election.retire has no vote among peers that kept"
-          + " their old records")
+      "A member that rejoins after Election.retire() cannot vote among peers that kept their old"
+          + " vote records (design, section 5)")
   void retiredMemberHasNoVote() throws Exception {
     Election keepsDirectoryOpen = start("b", "other", "b");
     do {
@@ -140,8 +140,8 @@ final class RetirementTest {
 
   @Test
   @DisplayName(
-      "A member that returns to its old peers after Election.retire warns that it has no vote, and"
-          + " gives its state directory")
+      "A member that rejoins its old peers after Election.retire() warns that it cannot vote, and"
+          + " the warning includes its state directory")
   void warningNamesDirectory() {
     Election a = start("a", "g", "a", "b", "c");
     Election b = start("b", "g", "a", "b", "c");

@@ -34,7 +34,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A run of runIfLeader")
+@DisplayName("Tasks started with runIfLeader()")
 @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
 class RunIfLeaderTest {
 
@@ -69,7 +69,7 @@ class RunIfLeaderTest {
 
   @Test
   @DisplayName(
-      "runIfLeader runs its task only on the active leader, on the caller's thread and with the"
+      "runIfLeader() runs its task only on the active leader, on the caller's thread and with the"
           + " current term")
   void onlyOnTheLeader() throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
@@ -90,7 +90,7 @@ class RunIfLeaderTest {
 
   @Test
   @DisplayName(
-      "runIfLeader throws the task's exception to the caller, and counts one failure even for"
+      "runIfLeader() throws the task's exception to the caller, and counts one failure even for"
           + " nested calls")
   void fails() throws Exception {
     try (InMemoryCluster cluster = Clusters.quick(1)) {
@@ -115,8 +115,8 @@ class RunIfLeaderTest {
 
   @Test
   @DisplayName(
-      "A task of runIfLeader can resign or close its member, even in a nested call, and the caller"
-          + " is not left interrupted")
+      "A runIfLeader() task can call resign() or close(), even in a nested call, and the caller's"
+          + " thread is not left interrupted")
   void endsItsLeadership() throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Election first = leader(cluster);
@@ -144,7 +144,7 @@ class RunIfLeaderTest {
 
   @Test
   @DisplayName(
-      "A hand-over releases the lease only after all concurrent calls of runIfLeader have returned")
+      "A hand-over releases the lease only after all concurrent runIfLeader() calls have returned")
   void handOverWaits() throws Exception {
     try (HandDrivenGroup group = new HandDrivenGroup(new TestStore())) {
       group.lead();
@@ -167,8 +167,8 @@ class RunIfLeaderTest {
 
   @Test
   @DisplayName(
-      "A task of runIfLeader that overruns its grace period is reported, and keeps the port of a"
-          + " closed member open")
+      "A runIfLeader() task that exceeds its grace period is reported, and a closed member keeps"
+          + " its port open until the task returns")
   void overruns() throws Exception {
     try (HandDrivenGroup group = new HandDrivenGroup(new TestStore())) {
       group.lead();
@@ -188,7 +188,7 @@ class RunIfLeaderTest {
 
   @Test
   @DisplayName(
-      "During repeated hand-overs, tasks of runIfLeader on different members never overlap, and no"
+      "During repeated hand-overs, runIfLeader() tasks on different members never overlap, and no"
           + " caller is left interrupted")
   void stress() throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(3)) {

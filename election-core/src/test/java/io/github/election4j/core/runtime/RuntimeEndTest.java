@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** However and whenever a member ends, all of it ends. */
-@DisplayName("The close and the failure of a member")
+@DisplayName("Closing and failure of a member")
 class RuntimeEndTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -116,7 +116,7 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("A task can close its own member, and close does not wait for that task")
+  @DisplayName("A task can close its own member, and close() does not wait for that task")
   void closedFromTask() {
     CountDownLatch returned = new CountDownLatch(1);
     Election election = member(new HangingTransport(), "from-task").start();
@@ -131,7 +131,7 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("A member is closed when close returns, even with a close timeout of 1 ms")
+  @DisplayName("A member is closed when close() returns, even with a close timeout of 1 ms")
   void hasty() {
     for (int i = 0; i < 10; i++) {
       Election election =
@@ -164,7 +164,7 @@ class RuntimeEndTest {
 
   @Test
   @DisplayName(
-      "close returns within the close timeout even if a listener and a task ignore their"
+      "close() returns within the close timeout even if a listener and a task ignore their"
           + " interrupts")
   void stubbornUserCode() {
     CountDownLatch release = new CountDownLatch(1);
@@ -197,7 +197,7 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("close returns within the close timeout even if the vote store hangs")
+  @DisplayName("close() returns within the close timeout even if the vote store hangs")
   void hangingStore() {
     TestStore store = new TestStore();
     Election election =
@@ -304,8 +304,8 @@ class RuntimeEndTest {
 
   @Test
   @DisplayName(
-      "A closed member reports no leader, and its operations throw an IllegalStateException that"
-          + " says it is closed")
+      "A closed member does not report a leader, and its operations throw an IllegalStateException"
+          + " stating that the member is closed")
   void afterClose() {
     Election election = member(new HangingTransport(), "after").start();
     election.close();
@@ -331,7 +331,7 @@ class RuntimeEndTest {
 
   @Test
   @DisplayName(
-      "If the transport throws an Error during the start, start rethrows the Error and closes the"
+      "If the transport throws an Error during startup, start() rethrows the Error and closes the"
           + " transport")
   void errorAtStart() {
     HangingTransport broken = new HangingTransport();

@@ -27,13 +27,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** What programs ask of members. Who is elected when, the scenarios of the machine say. */
-@DisplayName("Members over a network")
+@DisplayName("Operations on members connected by a network")
 class RuntimeScenariosTest {
 
   private static final Duration PATIENCE = Await.TIMEOUT;
 
   @Test
-  @DisplayName("A follower refuses resign with an exception that identifies the leader")
+  @DisplayName("On a follower, resign() throws an exception that identifies the leader")
   void resignOnFollower() {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Leader leader = Clusters.agreed(cluster);
@@ -48,7 +48,7 @@ class RuntimeScenariosTest {
 
   @Test
   @DisplayName(
-      "A transfer to a member that does not answer is refused, and the leader keeps leading")
+      "A leadership transfer to an unresponsive member is refused, and the leader keeps leading")
   void transferToSilentMember() {
     Map<String, Recorder> recorders = new ConcurrentHashMap<>();
     try (InMemoryCluster cluster = Clusters.calm(3, recorders)) {
@@ -78,8 +78,8 @@ class RuntimeScenariosTest {
 
   @Test
   @DisplayName(
-      "A transfer to the current leader succeeds without a change, so a transfer can safely be"
-          + " repeated")
+      "A leadership transfer to the current leader succeeds and changes nothing, so a transfer can"
+          + " safely be retried")
   void transferToTheLeader() throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Leader leader = Clusters.agreed(cluster);
@@ -91,7 +91,7 @@ class RuntimeScenariosTest {
 
   @Test
   @DisplayName(
-      "updateMembers refuses a member with an invalid id or an empty or duplicate address, and"
+      "updateMembers() refuses a member with an invalid id or an empty or duplicate address, and"
           + " changes nothing")
   void unusableMembers() {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
@@ -111,7 +111,7 @@ class RuntimeScenariosTest {
   }
 
   @Test
-  @DisplayName("A follower that is reset follows the same leader again")
+  @DisplayName("After reset(), a follower follows the same leader again")
   void reset() {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Leader leader = Clusters.agreed(cluster);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Job records after a restart of all persistent members")
+@DisplayName("Job history after a restart of all persistent members")
 class SavedJobsTest {
 
   private final Instant tick = Instant.now().minusSeconds(60);
@@ -73,8 +73,8 @@ class SavedJobsTest {
   @ParameterizedTest(name = "with {0} members")
   @ValueSource(ints = {1, 3})
   @DisplayName(
-      "After all persistent members have restarted, a finished run is still listed, and"
-          + " atLeastOnceWithin does not repeat it")
+      "After all persistent members have restarted, a finished job run is still listed, and"
+          + " atLeastOnceWithin() does not repeat the run")
   void finishedRun(int size) {
     live(size);
     // A stall may have interrupted the first run, which was then repeated.

@@ -99,8 +99,8 @@ class ScheduledJobsTest {
 
     @Test
     @DisplayName(
-        "A run by hand inside a task has the job's grace period, and the hand-over waits for the"
-            + " task")
+        "When a task runs a scheduled job manually with runJobIfLeader(), the job's longer grace"
+            + " period applies to the hand-over")
     void runByHandInTask() throws Exception {
       Election leader = leader(member -> {});
       leader.schedule("report", Schedule.every(Duration.ofDays(36_500)), run -> {});
@@ -128,7 +128,8 @@ class ScheduledJobsTest {
 
     @Test
     @DisplayName(
-        "After a run by hand has ended, the enclosing task has the grace period of tasks again")
+        "After a task has run a scheduled job manually with runJobIfLeader(), the shorter grace"
+            + " period for tasks applies again")
     void taskAfterRunByHand() {
       Election leader = leader(member -> {});
       leader.schedule("by hand", Schedule.every(Duration.ofDays(36_500)), run -> {});
@@ -149,8 +150,8 @@ class ScheduledJobsTest {
 
     @Test
     @DisplayName(
-        "A scheduled job is listed on members that have not registered it, and a successor repeats"
-            + " its interrupted run")
+        "A scheduled job is listed on members that have not registered it, and the next leader"
+            + " repeats the job's interrupted run")
     void records() throws Exception {
       InMemoryCluster cluster =
           InMemoryCluster.builder()
@@ -206,7 +207,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("A leader can still hand over while the function of a job's Schedule blocks")
+    @DisplayName("A leader can still hand over while a job's custom Schedule function is blocked")
     void blockingFunction() throws Exception {
       Election leader = leaderWith(Duration.ZERO);
       AtomicInteger calls = new AtomicInteger();
@@ -238,7 +239,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("A scheduled job with a fixed delay runs at the start of each leadership")
+    @DisplayName("A scheduled job with a fixed delay runs each time its member becomes leader")
     void eachLeadership() {
       ManualElection election = leaderWith(LONG);
       List<Long> terms = new CopyOnWriteArrayList<>();
@@ -294,7 +295,8 @@ class ScheduledJobsTest {
 
     @Test
     @DisplayName(
-        "Each run of a scheduled job has the leader's term and its tick, and no tick runs twice")
+        "Each run of a scheduled job receives the leader's term and its scheduled time, and no"
+            + " scheduled time is run twice")
     void ticks() {
       Election leader = leaderWith(LONG);
       List<ScheduledRun> runs = new CopyOnWriteArrayList<>();
@@ -310,7 +312,8 @@ class ScheduledJobsTest {
 
     @Test
     @DisplayName(
-        "A hand-over lets a long scheduled job finish, and a frequent job keeps running meanwhile")
+        "A hand-over waits for a long scheduled job to finish, and a frequent job keeps running"
+            + " meanwhile")
     void handOver() throws Exception {
       Election leader = leaderWith(LONG);
       AtomicInteger polls = new AtomicInteger();
@@ -349,14 +352,15 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("A job with a fixed rate keeps running while a hand-over waits for runJobIfLeader")
+    @DisplayName(
+        "A job with a fixed rate keeps running while a hand-over waits for runJobIfLeader()")
     void ticksBesideCall() throws Exception {
       assertContinuesBesideCall(Schedule.every(Duration.ofMillis(20)));
     }
 
     @Test
     @DisplayName(
-        "A job with a fixed delay keeps running while a hand-over waits for runJobIfLeader")
+        "A job with a fixed delay keeps running while a hand-over waits for runJobIfLeader()")
     void pollsBesideCall() throws Exception {
       assertContinuesBesideCall(OFTEN);
     }
@@ -408,8 +412,8 @@ class ScheduledJobsTest {
 
     @Test
     @DisplayName(
-        "In a hand-over, a scheduled job is interrupted near the end of the grace period, and"
-            + " counts as one run cut short")
+        "During a hand-over, a scheduled job is interrupted near the end of its grace period, and"
+            + " increments runsCutShort() once")
     void overrunsTheGrace() {
       Election leader = leaderWith(Duration.ofMillis(100));
       ScheduledRun report = startReport(leader);
@@ -458,7 +462,8 @@ class ScheduledJobsTest {
 
     @Test
     @DisplayName(
-        "Closing the registration of a scheduled job interrupts its run and frees its name")
+        "Closing the registration of a scheduled job interrupts the running job and makes its name"
+            + " available again")
     void closesItsRegistration() {
       Election leader = leaderWith(LONG);
       CompletableFuture<ScheduledRun> started = new CompletableFuture<>();
@@ -475,8 +480,8 @@ class ScheduledJobsTest {
 
     @Test
     @DisplayName(
-        "runJobIfLeader with a scheduled job's name is skipped while that job runs, and otherwise"
-            + " counts as a run of the job")
+        "runJobIfLeader() with a scheduled job's name is skipped while that job runs, and is"
+            + " otherwise recorded as a run of that job")
     void runByHand() throws Exception {
       Election leader = leaderWith(LONG);
       startReport(leader);
@@ -502,8 +507,8 @@ class ScheduledJobsTest {
 
     @Test
     @DisplayName(
-        "A scheduled job never overlaps runJobIfLeader calls with its name, and can make such a"
-            + " call itself")
+        "A scheduled job never overlaps runJobIfLeader() calls that use the job's name, and can"
+            + " make such a call itself")
     void racesWithCalls() throws Exception {
       Election leader = leaderWith(LONG);
       AtomicInteger open = new AtomicInteger();
@@ -536,8 +541,8 @@ class ScheduledJobsTest {
 
     @Test
     @DisplayName(
-        "A scheduled job waits for a runJobIfLeader call with its name that began before the job"
-            + " was registered")
+        "A scheduled job waits for a runJobIfLeader() call that uses the same name and began"
+            + " before the job was registered")
     void registeredDuringCall() throws Exception {
       Election leader = leaderWith(LONG);
       CompletableFuture<Boolean> overlapped = new CompletableFuture<>();

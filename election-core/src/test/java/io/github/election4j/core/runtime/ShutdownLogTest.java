@@ -64,7 +64,9 @@ class ShutdownLogTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("After SIGTERM, a close by the library's shutdown hook logs each line once")
+  @DisplayName(
+      "After SIGTERM, each line is logged exactly once while the library's shutdown hook closes"
+          + " the member")
   void hookOfTheLibrary() throws Exception {
     List<String> lines = terminate(Hook.OF_LIBRARY, logging(CONSOLE));
     assertCount(1, HAND_OVER, lines);
@@ -75,8 +77,8 @@ class ShutdownLogTest {
   @Test
   @Tag("real-time")
   @DisplayName(
-      "After SIGTERM, a close by the application's own shutdown hook is logged, and the"
-          + " application's loggers are not changed")
+      "After SIGTERM, closing a member from the application's own shutdown hook is logged without"
+          + " changing the application's loggers")
   void ownHook() throws Exception {
     List<String> lines = terminate(Hook.OWN, logging(CONSOLE));
     assertCount(1, HAND_OVER, lines);
@@ -113,7 +115,7 @@ class ShutdownLogTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "After SIGTERM, a log with a file handler and a console handler writes each line to the"
+      "After SIGTERM, a logger with a file handler and a console handler writes each line to the"
           + " console once")
   void closedFileAndConsole() throws Exception {
     String file = "java.util.logging.FileHandler.pattern=" + folder.resolve("log");
@@ -136,7 +138,8 @@ class ShutdownLogTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "After SIGTERM, the close is logged even in a runtime without the java.logging module")
+      "After SIGTERM, closing the member is logged even in a runtime without the java.logging"
+          + " module")
   void withoutJavaLogging() throws Exception {
     List<String> lines = terminate(Hook.OF_LIBRARY, "--limit-modules=java.base");
     assertCount(1, HAND_OVER, lines);

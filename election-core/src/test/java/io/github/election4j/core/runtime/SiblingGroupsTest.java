@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Groups that discover members at one address")
+@DisplayName("Member discovery for several groups that share an address")
 class SiblingGroupsTest {
 
   private static final List<String> GROUPS = List.of("shard-1", "shard-2", "shard-3");
@@ -67,8 +67,8 @@ class SiblingGroupsTest {
 
   @Test
   @DisplayName(
-      "With several groups at one address, syncMembers ranks the members for each group, including"
-          + " a new member")
+      "With several groups at one address, syncMembers() assigns member priorities per group,"
+          + " including the priority of a new member")
   void syncRanks() {
     List<Member> supplied = members("a", "b", "d");
     for (String group : GROUPS) {
@@ -102,8 +102,8 @@ class SiblingGroupsTest {
 
   @Test
   @DisplayName(
-      "With several groups at one address, expectMembers ranks the initial members for each group,"
-          + " and keeps a witness")
+      "With several groups at one address, expectMembers() assigns priorities per group, and a"
+          + " member with priority 0 keeps that priority")
   void searchRanks() {
     List<Member> founders = members("a", "b", "w");
     // The witness starts last, so no group is bootstrapped before its siblings search.
@@ -123,8 +123,8 @@ class SiblingGroupsTest {
 
   @Test
   @DisplayName(
-      "The ranking of synchronized members keeps witnesses, explicit priorities and an even"
-          + " assignment of the groups")
+      "syncMembers() preserves explicit priorities, including priority 0, and priorities that"
+          + " spread the groups' leaders evenly")
   void keepsPriorities() {
     List<Member> inForce =
         List.of(member("a").withPriority(9), member("b").withPriority(0), member("c"));
@@ -145,8 +145,8 @@ class SiblingGroupsTest {
 
   @Test
   @DisplayName(
-      "Groups at one address count as siblings only if their names differ, and only a limited"
-          + " number change their members at a time")
+      "Only a limited number of the groups that share an address can change their membership at"
+          + " the same time")
   void limitsChanges() throws InterruptedException {
     SiblingGroups siblings = SiblingGroups.join("one", "x", "sibling-x");
     assertFalse(SiblingGroups.join("one", "x", "sibling-x").areSeveral());

@@ -117,7 +117,9 @@ class SideBySideTest {
   }
 
   @Test
-  @DisplayName("If one election of startAll cannot start, none of the elections is left running")
+  @DisplayName(
+      "If one of the elections passed to startAll() cannot start, none of the elections is left"
+          + " running")
   void allOrNone() throws Exception {
     List<ElectionBuilder> twice = Stream.of(0, 1, 0).map(group -> member("a", group, ALL)).toList();
     ElectionException refused =
@@ -130,7 +132,8 @@ class SideBySideTest {
 
   @Test
   @DisplayName(
-      "startAll creates no state directory if the settings of its last election are invalid")
+      "startAll() does not create any state directory if the settings of the last election in its"
+          + " list are invalid")
   void checkedFirst() {
     List<ElectionBuilder> members =
         List.of(member("a", 0, ALL), member("a", 1, ALL).minimumQuorum(4));
@@ -141,7 +144,9 @@ class SideBySideTest {
   }
 
   @Test
-  @DisplayName("closeAll closes the elections concurrently, so that no close waits for another")
+  @DisplayName(
+      "closeAll() closes the elections concurrently, so that no election waits for another to"
+          + " close")
   void endTogether() throws Exception {
     CountDownLatch running = new CountDownLatch(GROUPS);
     CyclicBarrier allInterrupted = new CyclicBarrier(GROUPS);
@@ -235,8 +240,8 @@ class SideBySideTest {
 
   @Test
   @DisplayName(
-      "The leaders of many groups in one process send their heartbeats in the same turn, so that"
-          + " they can be written together")
+      "The leaders of many groups in one process send their heartbeats in one batch, so that the"
+          + " transport can write them together")
   void beatTogether() {
     CountedBeats beats = new CountedBeats();
     List<Election> elections =

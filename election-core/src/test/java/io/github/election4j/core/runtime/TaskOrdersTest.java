@@ -57,7 +57,7 @@ class TaskOrdersTest {
 
   @Test
   @DisplayName(
-      "When a task calls resign, the call returns, the task is interrupted, and another member"
+      "When a task calls resign(), the call returns, the task is interrupted, and another member"
           + " becomes leader")
   void resigns() throws Exception {
     Leader before = Clusters.agreed(cluster);
@@ -69,7 +69,7 @@ class TaskOrdersTest {
 
   @Test
   @DisplayName(
-      "When a task calls transferTo, the call returns, the task is interrupted, and the given"
+      "When a task calls transferTo(), the call returns, the task is interrupted, and the given"
           + " member becomes leader")
   void transfers() throws Exception {
     Leader before = Clusters.agreed(cluster);
@@ -83,7 +83,7 @@ class TaskOrdersTest {
 
   @Test
   @DisplayName(
-      "When a task calls transferTo with an unknown member, the call throws and the leadership"
+      "When a task calls transferTo() with an unknown member, the call throws and the leadership"
           + " stays valid")
   void refused() throws Exception {
     Leader before = Clusters.agreed(cluster);
@@ -103,7 +103,7 @@ class TaskOrdersTest {
 
   @Test
   @DisplayName(
-      "A task that tries to hand over after its member has lost the leadership gets a"
+      "A task that tries to hand over after its member has lost the leadership receives a"
           + " NotLeaderException")
   void notLeading() throws Exception {
     Leader before = Clusters.agreed(cluster);

@@ -41,7 +41,7 @@ class UserCallsTest {
 
   @Test
   @DisplayName(
-      "awaitLeader accepts a timeout that overflows a long in nanoseconds, whether positive or"
+      "awaitLeader() accepts a timeout that overflows a long in nanoseconds, whether positive or"
           + " negative")
   void extremeDurations() throws Exception {
     try (Election election = only().start()) {
@@ -83,7 +83,8 @@ class UserCallsTest {
 
   @Test
   @DisplayName(
-      "In a task that a close has interrupted, isHandingOver() is true and isValid() is false")
+      "In a task that close() has interrupted, isHandingOver() returns true and isValid() returns"
+          + " false")
   void handingOver() throws Exception {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch ended = new CountDownLatch(1);

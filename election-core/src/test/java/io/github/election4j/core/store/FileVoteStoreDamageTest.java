@@ -39,7 +39,8 @@ final class FileVoteStoreDamageTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("If a save is torn at any byte, FileVoteStore loads the previous record")
+  @DisplayName(
+      "If a write of a record is torn at any byte, FileVoteStore loads the previous record")
   void tornAtEachByte() throws Exception {
     saveAll(record(1), record(2));
     byte[] before = Files.readAllBytes(file());
@@ -57,7 +58,8 @@ final class FileVoteStoreDamageTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "If the first save is torn at any byte, FileVoteStore is empty when it is opened again")
+      "If the write of the first record is torn at any byte, FileVoteStore is empty when it is"
+          + " reopened")
   void tornFirstSave() throws Exception {
     saveAll();
     byte[] fresh = Files.readAllBytes(file());
@@ -74,7 +76,8 @@ final class FileVoteStoreDamageTest {
 
   @Test
   @DisplayName(
-      "If the first save is torn only in its second write, FileVoteStore loads the saved record")
+      "If only the second of the two writes of the first record is torn, FileVoteStore still loads"
+          + " the record")
   void tornSecondHalfOfFirstSave() throws Exception {
     FileVoteStore store = open();
     faults.tearWrite(1, 40);
@@ -85,7 +88,8 @@ final class FileVoteStoreDamageTest {
 
   @Test
   @DisplayName(
-      "After the first save, FileVoteStore still loads the record if either slot is damaged")
+      "After the first save, FileVoteStore still loads the record if either of the vote file's two"
+          + " slots is damaged")
   void oneBadSlotIsNeverEmpty() throws Exception {
     saveAll(record(1));
     for (int slot = 0; slot < 2; slot++) {
@@ -97,7 +101,8 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("A single flipped bit anywhere in a slot of the vote file is detected")
+  @DisplayName(
+      "FileVoteStore detects a single flipped bit anywhere in either of the vote file's two slots")
   void flippedBits() throws Exception {
     byte[] slot = save(3, record(1));
     for (int bit = 0; bit < 8 * slot.length; bit++) {
@@ -110,8 +115,8 @@ final class FileVoteStoreDamageTest {
 
   @Test
   @DisplayName(
-      "FileVoteStore refuses a file in which both slots are damaged, and the message gives the"
-          + " remedy")
+      "FileVoteStore refuses a vote file in which both slots are damaged, and the message explains"
+          + " the remedy")
   void bothSlotsBad() throws Exception {
     saveAll(record(1), record(2));
     flip(20);
@@ -178,8 +183,8 @@ final class FileVoteStoreDamageTest {
 
   @Test
   @DisplayName(
-      "On a full disk, a save and all later saves of FileVoteStore fail, and the previous record is"
-          + " kept")
+      "After a save has failed on a full disk, FileVoteStore also fails all later saves, and keeps"
+          + " the previous record")
   void fullDisk() throws Exception {
     saveAll(record(1));
     FileVoteStore store = open();
@@ -195,8 +200,8 @@ final class FileVoteStoreDamageTest {
 
   @Test
   @DisplayName(
-      "After a failed fsync, the save and later saves fail, and FileVoteStore reopens with either"
-          + " the old or the new record")
+      "After a failed fsync, FileVoteStore fails all saves, and contains either the old or the new"
+          + " record when it is reopened")
   void failedForce() throws Exception {
     saveAll(record(1));
     FileVoteStore store = open();
@@ -250,7 +255,7 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("If FileVoteStore fails to open, it leaves no file open and holds no lock")
+  @DisplayName("If FileVoteStore fails to open, it closes all its files and releases its lock")
   void failedOpenLeavesNothing() throws Exception {
     saveAll(record(1), record(2));
     byte[] original = Files.readAllBytes(file());

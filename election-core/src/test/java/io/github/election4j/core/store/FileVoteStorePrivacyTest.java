@@ -57,8 +57,8 @@ final class FileVoteStorePrivacyTest {
 
   @Test
   @DisplayName(
-      "FileVoteStore keeps the permissions of a directory that contains other files if only the"
-          + " owner can write to it")
+      "FileVoteStore does not change the permissions of a directory with unrelated files if only"
+          + " the owner can write to the directory")
   void sharedForReading() throws Exception {
     Files.createDirectories(state);
     Files.createFile(state.resolve("notes.txt"));
@@ -70,7 +70,8 @@ final class FileVoteStorePrivacyTest {
 
   @Test
   @DisplayName(
-      "FileVoteStore refuses a directory that contains other files if other users can write to it")
+      "FileVoteStore refuses a directory with unrelated files if other users can write to the"
+          + " directory")
   void sharedForWriting() throws Exception {
     Files.createDirectories(state);
     Files.createFile(state.resolve("notes.txt"));
@@ -82,8 +83,8 @@ final class FileVoteStorePrivacyTest {
 
   @Test
   @DisplayName(
-      "FileVoteStore refuses a state directory that is a symbolic link, and the message gives the"
-          + " link's target")
+      "FileVoteStore refuses a state directory that is a symbolic link, and the message includes"
+          + " the link's target")
   void directoryIsALink() throws Exception {
     save(1);
     Path real = Files.move(state, folder.resolve("real"));
@@ -122,7 +123,7 @@ final class FileVoteStorePrivacyTest {
   @Test
   @DisplayName(
       "FileVoteStore refuses a directory or file that belongs to another user, and the message"
-          + " gives both users")
+          + " includes both user names")
   void foreign() throws Exception {
     save(1);
     UserPrincipal self = Files.getOwner(state);
@@ -138,7 +139,7 @@ final class FileVoteStorePrivacyTest {
   @Test
   @DisplayName(
       "If the vote file is missing but the lock file exists, FileVoteStore refuses to open and"
-          + " creates no new vote file")
+          + " does not create a new vote file")
   void vanished() throws Exception {
     save(1);
     Files.delete(state.resolve("votes"));
@@ -161,7 +162,8 @@ final class FileVoteStorePrivacyTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @DisplayName("If the vote file is deleted or replaced while it is in use, the next save fails")
+  @DisplayName(
+      "If the vote file is deleted or replaced while it is in use, FileVoteStore's next save fails")
   void deletedInUse(boolean replaced) throws Exception {
     try (FileVoteStore store = open()) {
       store.save(VoteStoreProcess.record(1));
@@ -177,7 +179,8 @@ final class FileVoteStorePrivacyTest {
   }
 
   @Test
-  @DisplayName("If the state directory is deleted while it is in use, the next save fails")
+  @DisplayName(
+      "If the state directory is deleted while it is in use, FileVoteStore's next save fails")
   void directoryDeletedInUse() throws Exception {
     try (FileVoteStore store = open()) {
       store.save(VoteStoreProcess.record(1));

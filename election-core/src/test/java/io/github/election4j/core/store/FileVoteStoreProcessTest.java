@@ -32,7 +32,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("FileVoteStore: several processes")
+@DisplayName("FileVoteStore with several processes")
 @Timeout(60)
 final class FileVoteStoreProcessTest {
 
@@ -42,8 +42,8 @@ final class FileVoteStoreProcessTest {
 
   @Test
   @DisplayName(
-      "A second process cannot open a state directory that is in use, and the message gives the pid"
-          + " of the first process")
+      "A second process cannot open a state directory that is in use, and the message includes the"
+          + " pid of the first process")
   void secondProcessIsKeptOut() throws Exception {
     try (FileVoteStore store = open()) {
       store.save(VoteStoreProcess.record(1));
@@ -199,8 +199,8 @@ final class FileVoteStoreProcessTest {
 
   @Test
   @DisplayName(
-      "FileVoteStore refuses a directory in place of one of its files, and the message gives the"
-          + " remedy")
+      "FileVoteStore refuses a directory in place of one of its files, and the message explains"
+          + " the remedy")
   void directoryInPlaceOfFile() throws Exception {
     for (String name : List.of("lock", StateDirectory.VOTES)) {
       Path state = directory.resolve("state-" + name);

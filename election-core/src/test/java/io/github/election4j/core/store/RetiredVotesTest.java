@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Design 9: retiring groups from a vote file")
+@DisplayName("Removal of retired groups from a vote file (design, section 9)")
 final class RetiredVotesTest {
 
   private static final Path PATH = Path.of("votes");
@@ -48,8 +48,8 @@ final class RetiredVotesTest {
   @ValueSource(ints = {0, 1, 2, MANY / 2})
   @Tag("thorough")
   @DisplayName(
-      "If any write or fsync fails during a retirement, all or none of the retired records are"
-          + " removed, and no other vote is lost")
+      "If a write or fsync fails while groups are being retired, either all or none of their"
+          + " records are removed, and no other vote is lost")
   void crashes(int remaining) throws Exception {
     for (int seed = 0; seed < 4; seed++) {
       boolean crashed = true;
@@ -86,7 +86,8 @@ final class RetiredVotesTest {
 
   @Test
   @DisplayName(
-      "Retiring groups from a vote file takes three fsyncs, and none if there is nothing to remove")
+      "Removing retired groups from a vote file takes three fsyncs, and none if there is nothing"
+          + " to remove")
   void fsyncs() throws Exception {
     CachedFile file = new CachedFile(new Random(1));
     VoteSlots slots = slotsWith(file, records(0, MANY, 1));
@@ -97,7 +98,9 @@ final class RetiredVotesTest {
   }
 
   @Test
-  @DisplayName("A retired record does not reappear if either slot of the vote file is damaged")
+  @DisplayName(
+      "A retired group's record does not reappear if either of the vote file's two slots is"
+          + " damaged")
   void bothSlots() throws Exception {
     for (int slot = 0; slot < 2; slot++) {
       CachedFile file = new CachedFile(new Random(1));
@@ -127,8 +130,8 @@ final class RetiredVotesTest {
   @ValueSource(ints = {1_000, 40_000})
   @Tag("thorough")
   @DisplayName(
-      "After 40,000 groups were retired while another group runs, the vote file is at most twice as"
-          + " large as a new file")
+      "After 40,000 groups were retired while another group runs, the vote file is at most twice"
+          + " the size of a newly written file")
   void size(int atOnce) throws Exception {
     Map<String, VoteRecord> remaining = records(0, 100, 1);
     try (FileVoteStore running = FileVoteStore.open(directory, "running", "a")) {
@@ -146,7 +149,7 @@ final class RetiredVotesTest {
   }
 
   @Test
-  @DisplayName("A vote file still belongs to its member after all its groups were retired")
+  @DisplayName("A vote file still rejects a different member id after all its groups were retired")
   void noneRemains() throws Exception {
     try (FileVoteStore store = FileVoteStore.open(directory, "g", "a")) {
       store.save(record(1));

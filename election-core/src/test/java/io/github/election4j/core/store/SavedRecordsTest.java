@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The file of job records")
+@DisplayName("The file that stores job records")
 class SavedRecordsTest {
 
   private static final long IDENTITY = 7;
@@ -95,7 +95,7 @@ class SavedRecordsTest {
   }
 
   @Test
-  @DisplayName("The file of job records is read and written in format 1")
+  @DisplayName("The job records file is read and written in format version 1")
   void format() {
     assertEquals(List.of(REPORT), recordsOf("a"));
     open("a", IDENTITY).onChanged(SECOND);
@@ -108,8 +108,8 @@ class SavedRecordsTest {
 
   @Test
   @DisplayName(
-      "The file of job records is written once per interval, however many groups change, and once"
-          + " more at close")
+      "The job records file is written once per save interval, regardless of how many groups"
+          + " change, and once more on close")
   void intervals() {
     List<RecordFile> files = List.of(open("a", IDENTITY), open("b", IDENTITY));
     changeOften(files, SECOND, 10);
@@ -125,7 +125,7 @@ class SavedRecordsTest {
 
   @Test
   @DisplayName(
-      "The file of job records keeps the records of a group that is not open, until that group is"
+      "The job records file keeps the records of a group that is not open, until that group is"
           + " retired")
   void otherGroups() {
     open("b", IDENTITY).onChanged(SECOND);
@@ -139,7 +139,7 @@ class SavedRecordsTest {
 
   @Test
   @DisplayName(
-      "The file of job records is ignored with one warning if any bit is flipped or the file is"
+      "The job records file is ignored with one warning if any bit is flipped or the file is"
           + " truncated")
   void damage() {
     byte[] whole = content;
@@ -155,8 +155,7 @@ class SavedRecordsTest {
   }
 
   @Test
-  @DisplayName(
-      "The file of job records is ignored with one warning if it belongs to another cluster")
+  @DisplayName("The job records file is ignored with one warning if it belongs to another cluster")
   void foreign() {
     open("a", IDENTITY + 1).onChanged(SECOND);
     saved.close("a").join();
@@ -168,8 +167,8 @@ class SavedRecordsTest {
 
   @Test
   @DisplayName(
-      "If the file of job records cannot be written, one warning is logged, and the write is tried"
-          + " again at close")
+      "If the job records file cannot be written, one warning is logged, and the write is retried"
+          + " on close")
   void unwritable() {
     List<RecordFile> files = List.of(open("b", IDENTITY));
     isFull = true;

@@ -69,7 +69,8 @@ final class SharedFileDamageTest {
 
   @Test
   @DisplayName(
-      "A flipped bit in any byte of the newest change in a shared vote file causes a warning")
+      "A flipped bit in any byte of the most recently appended update of a shared vote file causes"
+          + " a warning")
   void flippedBits() throws Exception {
     Disk disk = fileOf(20);
     open(disk).save(records(1, 2));
@@ -78,7 +79,8 @@ final class SharedFileDamageTest {
 
   @Test
   @DisplayName(
-      "A shared vote file whose newest changes are overwritten with zeros or ones causes a warning")
+      "Overwriting the most recently appended updates of a shared vote file with zeros or ones"
+          + " causes a warning")
   void erased() throws Exception {
     for (int groups : List.of(2, MANY)) {
       Disk disk = fileOf(groups);
@@ -97,8 +99,8 @@ final class SharedFileDamageTest {
 
   @Test
   @DisplayName(
-      "A shared vote file is refused if its newest snapshot is lost but the changes after that"
-          + " snapshot exist")
+      "A shared vote file is refused if its newest snapshot is lost but updates appended after"
+          + " that snapshot still exist")
   void lostSaveOfAll() throws Exception {
     Disk disk = fileOf(2);
     byte[] older = disk.read();
@@ -113,8 +115,8 @@ final class SharedFileDamageTest {
 
   @Test
   @DisplayName(
-      "A torn change in a shared vote file causes a warning only the first time that the file is"
-          + " opened")
+      "A partially written update in a shared vote file causes a warning only the first time that"
+          + " the file is opened")
   void warnsOnce() throws Exception {
     Disk disk = fileOf(2);
     open(disk).save(records(2, 2));
@@ -125,7 +127,9 @@ final class SharedFileDamageTest {
   }
 
   @Test
-  @DisplayName("The next save replaces an unreadable slot of a shared vote file")
+  @DisplayName(
+      "If one of the two slots of a shared vote file is unreadable, the next save rewrites that"
+          + " slot")
   void replacesSlot() throws Exception {
     Disk disk = fileOf(2);
     disk.bytes[BLOCK + 30] ^= 1;
@@ -136,7 +140,9 @@ final class SharedFileDamageTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("An intact shared vote file causes no warning while its slots are reused and grow")
+  @DisplayName(
+      "An intact shared vote file does not cause a warning when its two slots are reused and"
+          + " enlarged")
   void soundFiles() throws Exception {
     Disk disk = fileOf(2);
     Random random = new Random(1);
@@ -150,7 +156,9 @@ final class SharedFileDamageTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("A shared vote file can still be opened if a power failure interrupts its growth")
+  @DisplayName(
+      "A shared vote file can still be opened after a power failure that occurred while the file"
+          + " was being enlarged")
   void crashDuringGrowth() throws Exception {
     for (boolean reopened : List.of(false, true)) {
       boolean crashed = true;
@@ -173,8 +181,8 @@ final class SharedFileDamageTest {
 
   @Test
   @DisplayName(
-      "Saving a change to a shared vote file takes one fsync, and writes only the sectors of that"
-          + " change")
+      "Saving an update to a shared vote file takes one fsync, and writes only the sectors of that"
+          + " update")
   void costOfChange() throws Exception {
     Disk disk = fileOf(MANY);
     VoteSlots slots = open(disk);
@@ -185,8 +193,8 @@ final class SharedFileDamageTest {
 
   @Test
   @DisplayName(
-      "A flipped bit in the newest change of a shared vote file causes a warning even if the slot"
-          + " has no filler")
+      "A flipped bit in the newest update of a shared vote file causes a warning even if the"
+          + " unused space has no fill pattern")
   void flippedBitsWithoutFiller() throws Exception {
     Disk disk = fileWithoutFiller();
     assertEquals(2, term(open(disk)));
@@ -196,8 +204,8 @@ final class SharedFileDamageTest {
 
   @Test
   @DisplayName(
-      "The first save adds filler to a shared vote file of preview 2, so that a zeroed change is"
-          + " then detected")
+      "The first save adds a fill pattern to a shared vote file from preview release 2, so that a"
+          + " zeroed update is detected afterwards")
   void upgrade() throws Exception {
     Disk disk = fileWithoutFiller();
     VoteSlots slots = open(disk);

@@ -86,8 +86,8 @@ final class SharedVotesTest {
 
   @Test
   @DisplayName(
-      "The waiting records of elections that share a state directory are written together, and can"
-          + " all be loaded again")
+      "Pending vote records of elections that share a state directory are written in one batch,"
+          + " and can all be loaded again")
   void oneForceForMany() throws Exception {
     HeldDisk disk = new HeldDisk();
     List<FileVoteStore> stores = new ArrayList<>();
@@ -115,7 +115,7 @@ final class SharedVotesTest {
 
   @Test
   @DisplayName(
-      "A save in one state directory does not wait for a hanging disk of another state directory")
+      "A save in one state directory is not delayed when the disk of another state directory hangs")
   void otherDirectories() throws Exception {
     HeldDisk hanging = new HeldDisk();
     try (FileVoteStore one = open(directory.resolve("one"), "g", hanging);
@@ -158,8 +158,8 @@ final class SharedVotesTest {
 
   @Test
   @DisplayName(
-      "A disk failure fails all stores that share a state directory, and each store can be reopened"
-          + " separately")
+      "A disk failure makes all vote stores in a shared state directory fail, and each store can"
+          + " be reopened separately")
   void failedSave() throws Exception {
     FaultyVoteFile.Faults faults = new FaultyVoteFile.Faults();
     try (FileVoteStore orders = open(directory, "orders", faults)) {
@@ -179,8 +179,8 @@ final class SharedVotesTest {
 
   @Test
   @DisplayName(
-      "Stores that share a state directory can be opened and closed concurrently without losing a"
-          + " record")
+      "Vote stores that share a state directory can be opened and closed concurrently without"
+          + " losing a record")
   void comeAndGo() throws Exception {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<Optional<VoteRecord>>> found = new ArrayList<>();

@@ -125,7 +125,9 @@ final class VoteSlotsTest {
           + "0000002a";
 
   @Test
-  @DisplayName("A vote file with a single election has the same bytes as in preview 1")
+  @DisplayName(
+      "A vote file with a single election is byte-for-byte identical to the file that preview"
+          + " release 1 wrote")
   void oneElection() throws Exception {
     CachedFile file = newFile("orders");
     ConfigurationMember member = new ConfigurationMember("a", "h:1", 1, true, 42);
@@ -161,7 +163,8 @@ final class VoteSlotsTest {
   }
 
   @Test
-  @DisplayName("The first record of each group survives damage to either slot of the vote file")
+  @DisplayName(
+      "The first record of each group survives damage to either of the vote file's two slots")
   void damage() throws Exception {
     CachedFile file = newFile("g0");
     VoteSlots slots = new VoteSlots(PATH, file);
@@ -182,8 +185,8 @@ final class VoteSlotsTest {
 
   @Test
   @DisplayName(
-      "Changes are appended to a slot of the vote file, and the file is refused if a damaged change"
-          + " precedes an intact change")
+      "A vote file is refused if a damaged update is followed by an intact update that was"
+          + " appended later")
   void changes() throws Exception {
     CachedFile file = newFile("g0");
     VoteSlots slots = new VoteSlots(PATH, file);
