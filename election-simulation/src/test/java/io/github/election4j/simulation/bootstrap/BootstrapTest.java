@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * arrival: design, section 5 rule 12. {@code -Dbootstrap.runs} is how many runs are drawn at
  * random, and lets four founders be given lists in all ways.
  */
-@DisplayName("Founders that were given different member lists")
+@DisplayName("Initial members that are configured with different member lists")
 class BootstrapTest {
 
   private static final int DEFAULT_RUNS = 30;
@@ -32,8 +32,8 @@ class BootstrapTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "Two or three founders with different member lists never have two active leaders, for"
-          + " all lists and start orders")
+      "Two or three initial members never have two active leaders, for any combination of member"
+          + " lists and start order")
   void twoOrThree() {
     for (int founders = 2; founders <= 3; founders++) {
       for (long split = 0; split < BootstrapPlan.splits(founders); split++) {
@@ -48,8 +48,8 @@ class BootstrapTest {
   @Tag("thorough")
   @LongSearch
   @DisplayName(
-      "Four or five founders with random member lists and random start times never have two"
-          + " active leaders")
+      "Four or five initial members with random member lists and random start times never have"
+          + " two active leaders")
   void fourOrFive() {
     SplittableRandom random = new SplittableRandom(4);
     for (long run = 0; run < RUNS; run++) {
@@ -63,8 +63,8 @@ class BootstrapTest {
   @Test
   @LongSearch
   @DisplayName(
-      "Four founders with different member lists never have two active leaders"
-          + " (-Dbootstrap.every=1 tries all lists)")
+      "Four initial members that are configured with different member lists never have two active"
+          + " leaders")
   void four() {
     SplittableRandom random = new SplittableRandom(4);
     for (long split = 0; split < BootstrapPlan.splits(4); split += EVERY) {
@@ -74,8 +74,8 @@ class BootstrapTest {
 
   @Test
   @DisplayName(
-      "A founder that starts late is contacted by the leader, even while the leader's"
-          + " heartbeats to other members are repeated")
+      "The leader contacts an initial member that starts late, even while the transport repeats"
+          + " heartbeats to the other members")
   void lateFounderWhileHeartbeatsAreRepeated() {
     assertEquals(Optional.empty(), new BootstrapRun(BootstrapPlan.random(492)).violation());
     assertEquals(Optional.empty(), new BootstrapRun(BootstrapPlan.random(1067)).violation());
@@ -84,8 +84,8 @@ class BootstrapTest {
   @Test
   @LongSearch
   @DisplayName(
-      "Founders never have two active leaders when several of them share a member list,"
-          + " unless the two groups cannot reach each other")
+      "Initial members with overlapping member lists never have two active leaders if a member on"
+          + " both lists has been running")
   void anyNumber() {
     long beyondReach = 0;
     for (long seed = 1; seed <= RUNS; seed++) {

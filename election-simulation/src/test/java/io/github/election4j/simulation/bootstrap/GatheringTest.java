@@ -26,8 +26,8 @@ class GatheringTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "Of four processes that discover each other, three bootstrap a single cluster,"
-          + " regardless of the order of discovery")
+      "Four processes that discover each other in any order bootstrap a single cluster with three"
+          + " initial members")
   void four() {
     SplittableRandom random = new SplittableRandom(4);
     for (int way = 0; way < GatheringPlan.ways(); way += EVERY) {

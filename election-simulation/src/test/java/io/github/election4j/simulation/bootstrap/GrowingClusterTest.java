@@ -30,8 +30,8 @@ class GrowingClusterTest {
 
   @Test
   @DisplayName(
-      "After a membership change, a surviving quorum forgets its lost leader and elects its"
-          + " only eligible member")
+      "After a membership change, a surviving quorum stops reporting the lost leader, and elects"
+          + " a member that becomes eligible")
   void survivors() {
     requireNoViolation(SurvivorsRun::new);
   }

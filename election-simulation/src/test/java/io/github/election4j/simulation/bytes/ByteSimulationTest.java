@@ -54,7 +54,9 @@ class ByteSimulationTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("The byte-level simulation violates no invariant with 126 further seeds")
+  @DisplayName(
+      "The byte-level simulation violates no invariant in an extended run with 126 additional"
+          + " seeds")
   void keepInvariantsInManySeeds() {
     requireNoViolation(runner -> runner.replay(1 + QUICK_SEEDS, THOROUGH_SEEDS, outcome -> {}));
   }
@@ -62,8 +64,8 @@ class ByteSimulationTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "The seeds of the byte-level simulation cover repeated stretching and shrinking,"
-          + " refused promises, and fixed timeouts")
+      "The byte-level simulation covers timeouts that grow and shrink repeatedly, fixed timeouts,"
+          + " and refused lease requests")
   void reachStretchedStates() {
     Set<Stretches.Kind> rare = EnumSet.allOf(Stretches.Kind.class);
     boolean anyFixed = false;
@@ -91,8 +93,8 @@ class ByteSimulationTest {
 
   @Test
   @DisplayName(
-      "The byte-level simulation violates no invariant with the byte transport adapter, on"
-          + " a network that mixes up replies")
+      "The byte-level simulation violates no invariant over a ByteTransport whose network mixes"
+          + " up replies")
   void keepInvariantsOverAdapter() {
     for (long index = 0; index < Long.getLong("adapter.runs", 2); index++) {
       long seed = ByteSimulation.FIRST_DATAGRAM_SEED + 4 * index;
@@ -104,7 +106,7 @@ class ByteSimulationTest {
   @Test
   @DisplayName(
       "The byte-level simulation detects two active leaders if the replica list omits the"
-          + " other side of a partition")
+          + " replicas beyond a network partition")
   void overlapIfListLies() {
     assertTrue(
         LongStream.rangeClosed(1, 10)

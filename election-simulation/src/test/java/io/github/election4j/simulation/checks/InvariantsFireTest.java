@@ -71,7 +71,8 @@ class InvariantsFireTest {
   }
 
   @Test
-  @DisplayName("Every invariant check is triggered by a planted fault or by a test of the checker")
+  @DisplayName(
+      "Every invariant check is triggered by at least one injected bug or unit test of the checker")
   void allFire() throws IOException {
     Set<Invariant> silent = EnumSet.allOf(Invariant.class);
     silent.removeAll(MutantTable.broken());
@@ -104,8 +105,8 @@ class InvariantsFireTest {
 
   @Test
   @DisplayName(
-      "The invariant checker detects a return to an older configuration, and a leader whose"
-          + " configuration is from another term")
+      "The invariant checker detects a node that reverts to an older configuration, and a leader"
+          + " with another term's configuration")
   void seesOldConfiguration() {
     NodeProgress progress = new NodeProgress("a");
     progress.shows(2, new ConfigurationId(2, 1));
@@ -151,8 +152,8 @@ class InvariantsFireTest {
 
   @Test
   @DisplayName(
-      "The invariant checker detects a second change of voters while the lease depends on a"
-          + " promise from before the first change")
+      "The invariant checker detects a second change of voters while the lease relies on a grant"
+          + " from before the first change")
   void seesChangeUnderLongLease() {
     LeaseLedger ledger = new LeaseLedger(roster, A, SETTINGS);
     ledger.promised(1, B, 0, 400);
@@ -165,7 +166,8 @@ class InvariantsFireTest {
 
   @Test
   @DisplayName(
-      "The invariant checker detects a voter that stores a shorter promise than it has given")
+      "The invariant checker detects a voter that persists a shorter lease duration than it has"
+          + " granted")
   void seesForgottenPromise() {
     PromiseBook book = new PromiseBook(roster, A);
     book.promised(new PromiseBook.Holder(B, 1), 1, 0, 100);

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** An exploration that finds nothing may be blind: faults are put into the machine. */
 @Tag("thorough")
 @Tag("planted")
-@DisplayName("Planted faults in the exploration of states")
+@DisplayName("Injected bugs in the state-space exploration")
 @Timeout(value = 3, unit = TimeUnit.HOURS)
 class ExplorationFaultsTest {
 
@@ -44,7 +44,7 @@ class ExplorationFaultsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("numberedFaults")
   @DisplayName(
-      "Exploring the states of a small cluster finds each fault that is planted in the"
+      "The state-space exploration of a small cluster finds each bug that is injected into the"
           + " state machine")
   void isFound(String fault, Invariant broken, int row, @TempDir Path directory) throws Exception {
     MutantLoader loader = new MutantLoader(directory, Mutant.called(fault));

@@ -49,14 +49,15 @@ class ExplorationTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "Two nodes and a witness elect at most one leader per term in every explored state,"
-          + " despite crashes and message faults")
+      "Two nodes and a witness (a voter that never leads) elect at most one leader per term in"
+          + " every explored state, despite faults")
   void electionsWithWitness() {
     explore(Plans.twoNodesAndWitness(new Bounds(THREE_TERMS, 6, new Faults(2, 2, 2))));
   }
 
   @Test
-  @DisplayName("An exhaustive exploration of the first term of three nodes finds no violation")
+  @DisplayName(
+      "An exhaustive exploration of the first term of three nodes finds no invariant violation")
   void firstTerm() {
     Bounds bounds = new Bounds(new NodeBounds(1, 2, 1), 4, Faults.NONE);
     exhaust(Plans.threeNodes(bounds).withPromptDisks());
@@ -65,8 +66,8 @@ class ExplorationTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "An exhaustive exploration of the first term of two nodes finds no violation,"
-          + " whenever their disk writes complete")
+      "An exhaustive exploration of the first term of two nodes finds no invariant violation for"
+          + " any timing of their disk writes")
   void firstTermWithSlowDisks() {
     exhaust(Plans.twoNodes(new Bounds(new NodeBounds(1, 2, 1), 2, Faults.NONE)));
   }
@@ -101,8 +102,8 @@ class ExplorationTest {
 
   @Test
   @DisplayName(
-      "In every explored state, an ineligible node does not campaign, is skipped by"
-          + " hand-overs, and violates no invariant")
+      "In every explored state, an ineligible node does not campaign and is not chosen as the"
+          + " successor in a hand-over")
   void eligibility() {
     explore(Plans.eligibility(new Bounds(THREE_TERMS, 6, new Faults(1, 1, 1))));
     explore(Plans.leasesAndEligibility(new Bounds(TWO_TERMS, 6, new Faults(0, 1, 1))));
@@ -126,8 +127,8 @@ class ExplorationTest {
 
   @Test
   @DisplayName(
-      "At most one leader is active in every explored state, even while promises stretch"
-          + " and shrink")
+      "At most one leader is active in every explored state, even while the lease duration grows"
+          + " and shrinks")
   void stretchedLeases() {
     ExplorationPlan plan = Plans.leases(new Bounds(STRETCHED, 6, new Faults(0, 1, 1))).stretching();
     explore(plan);
@@ -136,8 +137,8 @@ class ExplorationTest {
 
   @Test
   @DisplayName(
-      "At most one leader is active in every explored state, even when a node with fixed"
-          + " timeouts refuses long promises")
+      "At most one leader is active in every explored state, even when a node with fixed timeouts"
+          + " refuses to grant long leases")
   void refusedPromises() {
     ExplorationPlan plan =
         Plans.leases(new Bounds(STRETCHED, 6, new Faults(0, 1, 1))).stretching(Plans.B);
@@ -147,8 +148,8 @@ class ExplorationTest {
 
   @Test
   @DisplayName(
-      "At most one leader is active in every explored state, even when the voters change"
-          + " during a stretched lease")
+      "At most one leader is active in every explored state, even when the voters change during a"
+          + " lengthened lease")
   void stretchedLeasesAndMembers() {
     Bounds bounds = new Bounds(new NodeBounds(2, 14, 5), 5, new Faults(0, 1, 1));
     explore(Plans.leasesAndMembers(bounds).stretching(Plans.C).from(ELECTED.withLongPromises()));
@@ -156,8 +157,8 @@ class ExplorationTest {
 
   @Test
   @DisplayName(
-      "If two bootstrap proposals share a replica, at most one proposal gets an active"
-          + " leader in every explored state")
+      "If two proposed initial clusters share a replica, at most one of the clusters has an"
+          + " active leader in every explored state")
   void competingProposals() {
     ExplorationPlan plan =
         Plans.competingProposals(new Bounds(new NodeBounds(2, 5, 2), 2, Faults.NONE));
@@ -167,8 +168,8 @@ class ExplorationTest {
 
   @Test
   @DisplayName(
-      "In every explored state, a founding replica that starts again is not mistaken for"
-          + " its former identity")
+      "In every explored state, a replica that restarts during the bootstrap is not mistaken for"
+          + " its previous identity")
   void restartingFounders() {
     Bounds bounds = new Bounds(new NodeBounds(2, 5, 2), 2, new Faults(0, 0, 1));
     explore(Plans.restartingFounders(bounds), REPLICA_STATES);
@@ -176,8 +177,8 @@ class ExplorationTest {
 
   @Test
   @DisplayName(
-      "In every explored state, a caretaker is never active, and its membership changes and"
-          + " hand-over violate no invariant")
+      "In every explored state, an ineligible replica that is elected only to change the"
+          + " membership never becomes an active leader")
   void caretakers() {
     ExplorationPlan plan = Plans.caretakers(new Bounds(new NodeBounds(2, 6, 3), 2, Faults.NONE));
     explore(plan, REPLICA_STATES);
@@ -187,8 +188,8 @@ class ExplorationTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "In every explored state, a leading replica that becomes ineligible violates no"
-          + " invariant, whichever successors refuse")
+      "No explored state violates an invariant when the leading replica becomes ineligible, even"
+          + " if successors refuse the hand-over")
   void ineligibleReplicas() {
     Bounds bounds = new Bounds(new NodeBounds(2, 6, 2), 4, new Faults(0, 1, 0));
     explore(Plans.ineligibleReplicas(bounds), REPLICA_STATES);

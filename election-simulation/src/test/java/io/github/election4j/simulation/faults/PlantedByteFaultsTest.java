@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("Planted faults in the byte-level simulation")
+@DisplayName("Injected bugs in the byte-level simulation")
 @Tag("thorough")
 @Tag("planted")
 @Isolated("LoggedBugs watches the logs of the whole JVM")
@@ -57,7 +57,7 @@ class PlantedByteFaultsTest {
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("selected")
-  @DisplayName("The byte-level simulation finds each fault that is planted in the real code")
+  @DisplayName("The byte-level simulation finds each bug that is injected into the production code")
   void isFound(Mutant mutant, @TempDir Path directory) throws Exception {
     assertTrue(
         hunt.finds(mutant, directory),
@@ -67,8 +67,8 @@ class PlantedByteFaultsTest {
   /** Design, section 4 rule 16, Repetition: an end that is never announced costs no promise. */
   @Test
   @DisplayName(
-      "A planted fault that only suppresses the message that ends a heartbeat repetition"
-          + " never causes two active leaders")
+      "Suppressing the frames that cancel the automatic repetition of heartbeats never causes two"
+          + " active leaders")
   void silenceIsNoConsent(@TempDir Path directory) throws Exception {
     for (Mutant mutant : Mutant.harmless()) {
       LongFunction<SeedOutcome> changed = plant(mutant, directory);

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A simulation that finds nothing may be blind: faults are put into the machine and the driver, and
  * each must be found. {@code -Dgolden.update} writes the table of them again.
  */
-@DisplayName("Planted faults in the simulations")
+@DisplayName("Injected bugs in the simulations")
 class PlantedFaultsTest {
 
   private static final int FEWEST_FAULTS = 140;
@@ -57,7 +57,7 @@ class PlantedFaultsTest {
   @Tag("thorough")
   @Tag("planted")
   @Timeout(value = 3, unit = TimeUnit.HOURS)
-  @DisplayName("The simulation finds each fault that is planted in the real code")
+  @DisplayName("The simulation finds each bug that is injected into the production code")
   void isFound(Mutant mutant, @TempDir Path directory) throws Exception {
     assertTrue(
         hunt.finds(mutant, directory),
@@ -66,7 +66,9 @@ class PlantedFaultsTest {
   }
 
   @Test
-  @DisplayName("The recorded seed that finds each planted fault is within the limit of the search")
+  @DisplayName(
+      "For each injected bug, the recorded seed that exposes it is within the range of seeds that"
+          + " a new search would try")
   void hasSeedWithinLimit() throws IOException {
     long faults =
         FaultHunt.seeded().stream().filter(mutant -> mutant.ground() != Ground.BYTES).count();
@@ -79,7 +81,7 @@ class PlantedFaultsTest {
   }
 
   @Test
-  @DisplayName("Every planted fault still applies to the current source code")
+  @DisplayName("The source edit of every injected bug still applies to the current code")
   void isUpToDate() throws Exception {
     for (List<Mutant> table : List.of(Mutant.all(), Mutant.harmless())) {
       for (Mutant mutant : table) {
@@ -90,7 +92,7 @@ class PlantedFaultsTest {
 
   @Test
   @DisplayName(
-      "The edit that plants a fault matches regardless of white space, and throws if the"
+      "The source edit that injects a bug ignores differences in white space, and throws if the"
           + " code to replace is missing")
   void isMatchedInAnyFormat() {
     Edit edit = new Edit("X", "if (a) { b", "if ($) { c");

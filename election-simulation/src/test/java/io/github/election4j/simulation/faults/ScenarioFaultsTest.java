@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Faults that random runs find too rarely for a search of bounded length. */
-@DisplayName("Planted faults that random runs rarely find")
+@DisplayName("Injected bugs that random simulations rarely find")
 @Tag("thorough")
 @Tag("planted")
 @Timeout(value = 3, unit = TimeUnit.HOURS)
@@ -60,8 +60,8 @@ class ScenarioFaultsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("faults")
   @DisplayName(
-      "Each rare planted fault causes its symptom in a scripted scenario that the"
-          + " unmodified state machine passes")
+      "Each injected bug that random simulations rarely find is exposed by a scripted scenario"
+          + " that the correct code passes")
   void isFound(String fault, @TempDir Path directory) throws Exception {
     Scenario scenario = SCENARIOS.get(fault);
     assertNotNull(scenario, "the fault has no scenario; add one to SCENARIOS");

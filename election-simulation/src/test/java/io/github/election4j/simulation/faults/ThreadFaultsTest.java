@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A fault that needs two real threads, so that no simulation can find it. */
-@DisplayName("Planted faults that need two real threads")
+@DisplayName("Injected bugs that appear only with two real threads")
 @Tag("thorough")
 @Tag("planted")
 @Timeout(value = 3, unit = TimeUnit.HOURS)
@@ -26,8 +26,8 @@ class ThreadFaultsTest {
 
   @Test
   @DisplayName(
-      "The race between runs and hand-overs finds the planted fault in which a run reads"
-          + " the lease before it registers")
+      "A stress test on real threads finds the injected bug in which a job reads the lease before"
+          + " it registers its run")
   void isFound(@TempDir Path directory) throws Exception {
     @SuppressWarnings("unchecked") // The copy of HandOverRace shares Optional with this class.
     IntFunction<Optional<String>> race =

@@ -25,8 +25,8 @@ class HostileMemberTest {
   @ParameterizedTest(name = "{0}")
   @EnumSource
   @DisplayName(
-      "An attacker that sends arbitrary messages makes no member fail, and causes no harm"
-          + " that lasts after the attack")
+      "An attacker that sends arbitrary messages cannot make a member fail, and the cluster"
+          + " recovers after the attack")
   void noLastingHarm(Intruder intruder) {
     Attack.runAll(RUNS, seed -> new HostileRun(intruder, seed));
   }
@@ -41,8 +41,8 @@ class HostileMemberTest {
 
   @Test
   @DisplayName(
-      "A second process with a member's id deposes no leader, and is never active at the"
-          + " same time as another leader")
+      "A process that duplicates a member's id does not depose the leader, and is never active at"
+          + " the same time as another leader")
   void secondProcess() {
     Attack.runAll(4 * RUNS, seed -> new TwinRun(seed));
   }

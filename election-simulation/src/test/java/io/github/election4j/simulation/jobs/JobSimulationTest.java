@@ -75,8 +75,8 @@ class JobSimulationTest {
 
   @Test
   @DisplayName(
-      "The job simulation tolerates a lost or repeated tick only in the cases that the"
-          + " manual lists")
+      "The job simulation tolerates a skipped or duplicated scheduled run only in the cases that"
+          + " the manual lists")
   void excusesAreInManual() throws IOException {
     String page = Files.readString(Path.of("../module-info-docs/reference/jobs.md"));
     String section = page.split("## When a tick can be lost or repeated")[1].split("\n## ")[0];
@@ -90,7 +90,9 @@ class JobSimulationTest {
 
   @Test
   @LongSearch
-  @DisplayName("A leader that is certain has all committed records, however fast the voters change")
+  @DisplayName(
+      "A leader that considers its job records complete has every committed record, even if the"
+          + " voters change rapidly")
   void recordsSurviveChangesOfVoters() {
     int certainReads = 0;
     for (long seed = 1; seed <= 10 * RUNS; seed++) {

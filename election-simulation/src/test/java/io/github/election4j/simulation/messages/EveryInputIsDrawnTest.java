@@ -79,8 +79,8 @@ class EveryInputIsDrawnTest {
 
   @Test
   @DisplayName(
-      "The default simulation generates every kind of input, effect, request, reply and"
-          + " fault, except for a list of known omissions")
+      "The default simulation generates every kind of input, effect, request, reply and fault,"
+          + " except for listed omissions")
   void everything() {
     Set<FaultKind> faults = new TreeSet<>();
     for (long seed = 1; seed <= SEEDS && !undrawn(faults).equals(DRAWN_ELSEWHERE); seed++) {
@@ -110,8 +110,8 @@ class EveryInputIsDrawnTest {
 
   @Test
   @DisplayName(
-      "The default simulation generates members that differ in each setting, both from each"
-          + " other and after a restart")
+      "The default simulation varies every setting, both between members and across restarts of a"
+          + " member")
   void unlikeMembers() {
     Set<Integer> amongMembers = new TreeSet<>();
     Set<Integer> acrossRestart = new TreeSet<>();
@@ -127,8 +127,8 @@ class EveryInputIsDrawnTest {
 
   @Test
   @DisplayName(
-      "The default simulation covers repeated stretching and shrinking, refused promises,"
-          + " and fixed timeouts")
+      "The default simulation covers timeouts that grow and shrink repeatedly, fixed timeouts,"
+          + " and refused lease requests")
   void stretching() {
     Set<Stretches.Kind> rare = EnumSet.allOf(Stretches.Kind.class);
     boolean anyFixed = false;

@@ -172,8 +172,8 @@ class SlowMembersTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @DisplayName(
-      "One distant member does not make the leader stretch its timeouts, and a hand-over to"
-          + " that member takes one term")
+      "A single high-latency follower does not make the leader lengthen its timeouts, and can"
+          + " take over in a single term")
   void distantMember(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode first = cluster.start();
@@ -192,8 +192,8 @@ class SlowMembersTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @DisplayName(
-      "A hand-over prefers a nearby member to a distant member, and the new leader does not"
-          + " stretch its timeouts")
+      "A hand-over prefers a low-latency member to a high-latency member, and the new leader does"
+          + " not lengthen its timeouts")
   void nearSuccessor(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode first = cluster.start();
@@ -211,8 +211,8 @@ class SlowMembersTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @DisplayName(
-      "A follower that was briefly cut off does not stretch its timeouts when it becomes"
-          + " the leader")
+      "A follower that was briefly partitioned does not lengthen its timeouts when it becomes the"
+          + " leader")
   void followerCutOff(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode first = cluster.start();
@@ -231,8 +231,8 @@ class SlowMembersTest {
   @MethodSource("seeds")
   @Tag("thorough")
   @DisplayName(
-      "If each leader pauses now and then, the pauses cause at most two failovers, even if"
-          + " a leader also crashes")
+      "Repeated short pauses of the current leader cause at most two failovers, even if a leader"
+          + " crashes in between")
   void lossesTeachAll(long seed) {
     DefaultCluster cluster = new DefaultCluster(5, seed);
     long term = cluster.start().view().term();
@@ -253,8 +253,8 @@ class SlowMembersTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @DisplayName(
-      "Timeouts that were stretched by a single delay shrink after half a minute, and a"
-          + " successor does not inherit them")
+      "Timeouts that grew because of a single delay return to normal after about 30 s, or when"
+          + " the leader hands over")
   void singleNearMiss(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode first = cluster.start();
@@ -278,7 +278,7 @@ class SlowMembersTest {
   @MethodSource("seeds")
   @Tag("thorough")
   @DisplayName(
-      "Timeouts that were stretched by a lost leadership shrink again, even if the leader"
+      "Timeouts that grew after a leader lost its lease return to normal, even if the leader"
           + " keeps changing")
   void shrinksWhileLeadersChange(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
@@ -297,8 +297,8 @@ class SlowMembersTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   @DisplayName(
-      "Each leader that steps down without a release stretches the promise only slightly,"
-          + " instead of doubling it")
+      "Each time a leader steps down without releasing its lease, the lease duration grows only"
+          + " slightly instead of doubling")
   void stepDownsDoNotDouble(long seed) {
     DefaultCluster cluster = new DefaultCluster(SettingsPlan.alike(3, LOCAL), seed);
     cluster.start();
@@ -319,7 +319,7 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {35, 45, 90})
-  @DisplayName("Leader pauses that recur less often than every 30 s cause at most two failovers")
+  @DisplayName("Leader pauses that recur at intervals of 35 to 90 s cause at most two failovers")
   void rarePauses(int periodSeconds) {
     DefaultCluster cluster = new DefaultCluster(5, 2);
     long term = cluster.start().view().term();
@@ -336,8 +336,8 @@ class SlowMembersTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   @DisplayName(
-      "A leader's pause causes no second failover if it is shorter than the pause that"
-          + " caused a failover 40 s earlier")
+      "After a leader's pause has caused a failover, shorter pauses in the next 40 s do not cause"
+          + " another failover")
   void shorterPauseInBetween(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     long term = cluster.start().view().term();
@@ -369,8 +369,8 @@ class SlowMembersTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @DisplayName(
-      "An upgraded member can lead members that have the fixed timeouts of previews 1 and"
-          + " 2, although they refuse its long promise")
+      "An upgraded member can lead members of previews 1 and 2, whose fixed timeouts make them"
+          + " refuse its longer lease")
   void leadsMembersWithFixedTimes(long seed) {
     MachineSettings fixed = MachineSettings.of(ElectionSettings.DEFAULTS);
     List<MachineSettings> mixed = List.of(fixed, fixed, SETTINGS);
@@ -406,8 +406,8 @@ class SlowMembersTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @DisplayName(
-      "The first election does not wait for an election timeout if the highest-ranked"
-          + " founder is ineligible")
+      "The first election does not wait for an election timeout, even if the preferred initial"
+          + " member is ineligible")
   void firstElectionWithoutTheHighest(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     cluster.nodes().getLast().setEligible(false);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("Three replicas")
+@DisplayName("Warnings during the normal operation of three replicas")
 class NormalLifeTest {
 
   private static final long START_NANOS = 30 * SECOND;
@@ -55,7 +55,8 @@ class NormalLifeTest {
   @ParameterizedTest
   @CsvSource({"FIXED, 0", "NAME, 2", "PODS, 0", "NAME, 70"})
   @Tag("thorough")
-  @DisplayName("Three replicas that start, restart and stop one after another log no warning")
+  @DisplayName(
+      "Three replicas do not log any warning when they start, restart and stop one after another")
   void normalLife(Source source, int stalenessSeconds) {
     ReplicaRun run = run(source, stalenessSeconds * SECOND);
     run.play(
@@ -88,8 +89,8 @@ class NormalLifeTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "If one of three replicas stops and does not return, the warnings about the missing"
-          + " replica and the crash risk appear once each")
+      "If one of three replicas stops permanently, the missing replica and the reduced fault"
+          + " tolerance each cause one warning")
   void neverReturns() {
     ReplicaRun run = run(Source.FIXED, 0);
     run.play(

@@ -46,8 +46,8 @@ class ReplicaSimulationTest {
   @Test
   @LongSearch
   @DisplayName(
-      "Under random faults, simulated replicas never have two active leaders, their terms"
-          + " rise, and they have a leader afterwards")
+      "Under random faults, simulated replicas never have two active leaders, and elect a leader"
+          + " once the faults stop")
   void keepInvariants() {
     runSeeds("replicas", ReplicaRun::new);
   }
@@ -55,7 +55,8 @@ class ReplicaSimulationTest {
   @Test
   @LongSearch
   @DisplayName(
-      "Simulated replicas violate no invariant with a list of pods whose statuses are updated late")
+      "Simulated replicas on Kubernetes violate no invariant, even if the pod statuses are"
+          + " updated late")
   void keepInvariantsAsPods() {
     runSeeds("replicas in pods", ReplicaRun::ofPods);
   }
@@ -80,8 +81,8 @@ class ReplicaSimulationTest {
 
   @Test
   @DisplayName(
-      "New replicas are admitted at once during a rolling update, however stale their"
-          + " replica lists are")
+      "New replicas join the cluster immediately during a rolling update, even if their replica"
+          + " lists are stale")
   void rollQuickly() {
     ReplicaPlan plan =
         ReplicaPlan.of(
@@ -140,8 +141,8 @@ class ReplicaSimulationTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "Idle replicas with a list of pods make three API requests a minute, and can fail"
-          + " over while the API server is down")
+      "Idle replicas on Kubernetes make three API requests per minute in total, and can fail over"
+          + " while the API server is down")
   void restWithoutApiServer() {
     ReplicaRun run = podsRun(1);
     run.play(
@@ -169,7 +170,7 @@ class ReplicaSimulationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @DisplayName("A running replica leaves its cluster if its pod is deleted by force")
+  @DisplayName("A running replica leaves its cluster if its pod is force-deleted")
   void leaveWithoutRecord(boolean leads) {
     ReplicaRun run = podsRun(1);
     run.play(
@@ -193,7 +194,9 @@ class ReplicaSimulationTest {
   @ParameterizedTest
   @CsvSource({"2, 1", "3, 1", "3, 2", "5, 3", "7, 1"})
   @Tag("thorough")
-  @DisplayName("The leadership passes to a listed pod if the leader's pod is deleted by force")
+  @DisplayName(
+      "If the leader's pod is force-deleted, the leadership passes to a pod that Kubernetes still"
+          + " lists")
   void handOverWithoutToken(int pods, int deleted) {
     for (long seed = 1; seed <= seedsUpTo(4); seed++) {
       ReplicaRun run = podsRun(seed);
@@ -222,8 +225,8 @@ class ReplicaSimulationTest {
   @ValueSource(ints = {1, 2, 3, 7})
   @Tag("thorough")
   @DisplayName(
-      "While the API server refuses the tokens of all pods, the replicas keep their"
-          + " cluster, with at most one hand-over per replica")
+      "While the API server rejects the tokens of all pods, the cluster stays intact, with at"
+          + " most one hand-over per replica")
   void outlastLateTokens(int pods) {
     ReplicaRun run = podsRun(1);
     run.play(
@@ -249,8 +252,8 @@ class ReplicaSimulationTest {
   @ValueSource(ints = {2, 3, 5})
   @Tag("thorough")
   @DisplayName(
-      "A leader whose pod is deleted by force is replaced and removed, even after the API"
-          + " server has refused the tokens of all pods")
+      "A leader whose pod is force-deleted is replaced and removed, even after the API server has"
+          + " rejected the tokens of all pods")
   void handOverAfterLateTokens(int pods) {
     ReplicaRun run = podsRun(1);
     run.play(
@@ -285,8 +288,8 @@ class ReplicaSimulationTest {
   @Test
   @LongSearch
   @DisplayName(
-      "Simulated replicas violate no invariant if each process first has to move to its"
-          + " listed address")
+      "Simulated replicas violate no invariant if each process must first switch to the address"
+          + " given in the replica list")
   void move() {
     for (long seed = 1; seed <= RUNS / 5; seed++) {
       ReplicaRun run = new ReplicaRun(ReplicaPlan.moving(), seed);
@@ -296,8 +299,8 @@ class ReplicaSimulationTest {
 
   @Test
   @DisplayName(
-      "The replica simulation detects two active leaders if the replica list omits the"
-          + " other side of a partition")
+      "The replica simulation detects two active leaders if the replica list omits the replicas"
+          + " beyond a network partition")
   void overlapIfListLies() {
     assertTrue(
         LongStream.rangeClosed(1, 10)

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * floor from the shortest lease on, and writes the table anew; keep a change of the policy only if
  * it improves that table.
  */
-@DisplayName("The effect of stretching on recorded delays")
+@DisplayName("Adaptive timeouts, evaluated on recorded delays")
 @Tag("thorough")
 @Isolated("LoggedBugs watches the logs of the whole JVM")
 @LongSearch
@@ -54,8 +54,8 @@ class StretchScoreTest {
 
   @Test
   @DisplayName(
-      "On recorded delays, stretching gives the results in the golden file, and failover"
-          + " times stay within a small factor of the optimum")
+      "On recorded delay traces, adaptive timeouts produce the lost leaderships and failover"
+          + " times listed in the golden file")
   void matchesTheGoldenFile() throws IOException {
     List<DelayTrace> traces = new ArrayList<>();
     try (Stream<Path> files = Files.list(FOLDER.resolve("traces"))) {
