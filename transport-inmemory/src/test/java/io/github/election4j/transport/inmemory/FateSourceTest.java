@@ -60,8 +60,8 @@ class FateSourceTest {
 
   @Test
   @DisplayName(
-      "The simulated faults of later messages do not depend on the link quality during earlier"
-          + " messages")
+      "The simulated faults of later messages do not depend on the link quality that applied to"
+          + " earlier messages")
   void qualityDoesNotShiftLaterDraws() {
     FateSource alwaysBad = new FateSource(5, THERE);
     FateSource firstPerfect = new FateSource(5, THERE);
@@ -94,14 +94,16 @@ class FateSourceTest {
   }
 
   @Test
-  @DisplayName("A perfect link delivers a message once and without delay")
+  @DisplayName(
+      "An in-memory link with LinkQuality.PERFECT delivers each message once and without delay")
   void perfect() {
     assertEquals(List.of(0L), new FateSource(5, THERE).next(LinkQuality.PERFECT));
   }
 
   @Test
   @DisplayName(
-      "LinkQuality refuses a value out of bounds, and the error contains the value and the rule")
+      "LinkQuality rejects an out-of-range value with a message that states the value and the"
+          + " constraint")
   void qualityIsChecked() {
     LinkQuality perfect = LinkQuality.PERFECT;
     assertRefused("loss is 1.5; expected 0 to 1", () -> perfect.withLoss(1.5));

@@ -40,8 +40,8 @@ class HeldVotesTest extends VoteStoreContract {
 
   @Test
   @DisplayName(
-      "An in-memory vote store can be open only once at a time, and closing an earlier instance"
-          + " again does not release it")
+      "An in-memory vote store cannot be opened twice at the same time, even if an earlier"
+          + " instance is closed a second time")
   void isExclusive() throws Exception {
     VoteStore before = open();
     IOException refused = assertThrows(IOException.class, this::open);

@@ -62,8 +62,8 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "The in-memory network fails a call before its timeout if the handler throws, even if it"
-          + " throws an Error")
+      "A call on the in-memory network fails without waiting for its timeout if the handler"
+          + " throws, even an Error")
   void handlerFails() throws Exception {
     Member broken = Member.of("broken", "broken");
     Transport transport = network.transport().open(new TransportContext("group", broken, 1));
@@ -126,7 +126,8 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("Healing one link of an isolated member leaves its other links cut")
+  @DisplayName(
+      "Healing one in-memory link of an isolated member does not heal the member's other links")
   void healOneLinkOfAnIsolatedMember() throws Exception {
     network.isolate("a");
     network.heal("a", "b");
@@ -192,8 +193,8 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "A request that the in-memory network duplicates is handled twice, and the call gets one"
-          + " reply")
+      "If the in-memory network duplicates a request, the handler runs twice, and the caller"
+          + " receives one reply")
   void duplication() throws Exception {
     network.quality("a", "b", LinkQuality.PERFECT.withDuplication(1));
     assertTrue(a.reaches(b));
@@ -235,7 +236,8 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "The in-memory network reports a killed peer as suspected only after reportEvidence(true)")
+      "The in-memory network notifies a member that its peer was killed only if"
+          + " reportEvidence(true) was called")
   void evidence() throws Exception {
     a.reaches(b);
     a.reaches(c);
@@ -247,7 +249,9 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("The in-memory network does not report a killed peer across a cut link")
+  @DisplayName(
+      "The in-memory network does not notify a member that its peer was killed if the link from"
+          + " that peer is cut")
   void noEvidenceThroughACut() throws Exception {
     network.reportEvidence(true);
     a.reaches(b);
@@ -262,8 +266,8 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "InMemoryNetwork.kill closes the transport at an address and fails its calls, and ignores an"
-          + " unused address")
+      "InMemoryNetwork.kill() closes the transport at the given address and fails its calls, and"
+          + " ignores an unused address")
   void kill() throws Exception {
     FutureTask<Reply> call = callThatWaits();
     network.kill("a");

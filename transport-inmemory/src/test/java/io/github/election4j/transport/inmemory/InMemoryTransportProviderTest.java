@@ -28,13 +28,13 @@ import java.util.ServiceLoader;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The transport named inmemory")
+@DisplayName("The provider of the 'inmemory' transport")
 class InMemoryTransportProviderTest {
 
   private static final Reply DONE = new OrderReply(Outcome.DONE, "done", Optional.empty());
 
   @Test
-  @DisplayName("ServiceLoader finds the transport inmemory")
+  @DisplayName("ServiceLoader finds the provider of the 'inmemory' transport")
   void isFound() {
     Module module = getClass().getModule().addUses(TransportProvider.class);
     List<TransportProvider> found =
@@ -48,8 +48,8 @@ class InMemoryTransportProviderTest {
 
   @Test
   @DisplayName(
-      "The module descriptor and META-INF/services list the same provider for the transport"
-          + " inmemory")
+      "The module descriptor and META-INF/services list the same provider for the 'inmemory'"
+          + " transport")
   void bothLists() throws Exception {
     ModuleDescriptor descriptor = InMemoryTransportProvider.class.getModule().getDescriptor();
     List<String> forModules =
@@ -66,7 +66,7 @@ class InMemoryTransportProviderTest {
   }
 
   @Test
-  @DisplayName("The transport inmemory connects all members in the JVM that select it by name")
+  @DisplayName("The 'inmemory' transport connects all members in the JVM that select it by name")
   void connectsTheJvm() throws Exception {
     Member answerer = Member.of("answerer", "provider-test-answerer");
     Member caller = Member.of("caller", "provider-test-caller");
@@ -79,7 +79,7 @@ class InMemoryTransportProviderTest {
 
   @Test
   @DisplayName(
-      "The transport inmemory accepts any address that is not empty, not too long and free of"
+      "The 'inmemory' transport accepts any address that is not empty, not too long and free of"
           + " white space")
   void addresses() {
     TransportProvider provider = new InMemoryTransportProvider();

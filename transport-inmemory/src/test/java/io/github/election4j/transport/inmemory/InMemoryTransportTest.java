@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 
-@DisplayName("The in-memory transport without evidence about stopped peers")
+@DisplayName("The in-memory transport without notifications about stopped peers")
 class InMemoryTransportTest extends TransportContract {
 
   private final InMemoryNetwork network = new InMemoryNetwork(1);

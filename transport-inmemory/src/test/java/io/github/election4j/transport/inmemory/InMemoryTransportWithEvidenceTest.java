@@ -11,7 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 
-@DisplayName("The in-memory transport with evidence about stopped peers")
+@DisplayName("The in-memory transport with notifications about stopped peers")
 @Tag("thorough")
 class InMemoryTransportWithEvidenceTest extends InMemoryTransportTest {
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Scheduled jobs on a manual election whose clock the test advances")
+@DisplayName("Scheduled jobs on a ManualElection whose clock the test advances")
 class ManualClockTest {
   private static final Instant ONE_O_CLOCK = Instant.parse("2030-01-01T01:00:00Z");
   private static final Instant TICK = ONE_O_CLOCK.plusSeconds(3_600);
@@ -72,7 +72,8 @@ class ManualClockTest {
   }
 
   @Test
-  @DisplayName("A job runs when the clock reaches its tick, and not a nanosecond earlier")
+  @DisplayName(
+      "A job runs when the manual clock reaches its scheduled time, and not a nanosecond earlier")
   void runsAtTick() throws Exception {
     election.grant().schedule("report", NIGHTLY, this::record);
     pass(HOUR.minusNanos(1));
@@ -85,7 +86,9 @@ class ManualClockTest {
   }
 
   @Test
-  @DisplayName("If the clock jumps over several ticks, only the latest tick runs")
+  @DisplayName(
+      "If the manual clock jumps over several scheduled times, the job runs only for the latest"
+          + " of them")
   void jumps() throws Exception {
     election.grant().schedule("report", NIGHTLY, this::record);
     pass(Duration.ofDays(3));
@@ -93,7 +96,9 @@ class ManualClockTest {
   }
 
   @Test
-  @DisplayName("Jobs that are registered one after another all run while the clock stands still")
+  @DisplayName(
+      "Jobs that are registered one after another all run, even if the manual clock does not"
+          + " advance")
   void severalJobs() throws Exception {
     election.grant().advance(HOUR.multipliedBy(2));
     for (int job = 1; job <= 510; job++) {
@@ -105,7 +110,9 @@ class ManualClockTest {
 
   @ParameterizedTest
   @CsvSource({"5, 1", "6, 0"})
-  @DisplayName("A run that a crash has ended is repeated only within the time of atLeastOnceWithin")
+  @DisplayName(
+      "A job run that was aborted by a crash is repeated only within the window set by"
+          + " atLeastOnceWithin()")
   void repeats(int hoursLater, int repetitions) throws Exception {
     election.schedule("report", REPEATABLE, this::blockInFirstTerm);
     election.grant().advance(HOUR);
@@ -116,7 +123,9 @@ class ManualClockTest {
   }
 
   @Test
-  @DisplayName("An unfinished run is repeated if the schedule's function adds to its argument")
+  @DisplayName(
+      "An unfinished job run is repeated even if the schedule function returns a time relative to"
+          + " its argument")
   void relativeFunction() throws Exception {
     Schedule relative = Schedule.of(after -> after.plusSeconds(30), ZoneOffset.UTC);
     election.schedule(
@@ -129,7 +138,9 @@ class ManualClockTest {
   }
 
   @Test
-  @DisplayName("A run by hand does not replace a repetition that waits for its initial delay")
+  @DisplayName(
+      "A manually triggered run does not cancel the retry of an unfinished run that is waiting"
+          + " for the job's initial delay")
   void runByHandBesideOpenTick() throws Exception {
     Schedule relative = Schedule.of(after -> after.plusDays(1), ZoneOffset.UTC);
     Registration first =
@@ -155,7 +166,9 @@ class ManualClockTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTC", "Europe/Berlin", "America/New_York"})
-  @DisplayName("A one-time job runs once if its function returns LocalDateTime.MAX afterwards")
+  @DisplayName(
+      "A job runs only once if its schedule function returns LocalDateTime.MAX after the first"
+          + " scheduled time")
   void farTick(String zone) throws Exception {
     LocalDateTime launch = LocalDateTime.of(2031, 7, 1, 2, 0);
     Schedule once =
@@ -190,7 +203,9 @@ class ManualClockTest {
     "false, stops, SUCCEEDED, 0",
     "false, throws, FAILED, 0"
   })
-  @DisplayName("With atLeastOnceWithin, a run that stops or throws during a hand-over is repeated")
+  @DisplayName(
+      "With atLeastOnceWithin(), a job run that stops early or throws during a hand-over is"
+          + " repeated")
   void endsInHandOver(boolean repeatable, String way, Outcome outcome, int repetitions)
       throws Exception {
     election.schedule(
@@ -213,7 +228,9 @@ class ManualClockTest {
   }
 
   @Test
-  @DisplayName("Runs that stop for a hand-over do not count towards the limit of three crashes")
+  @DisplayName(
+      "Job runs that stop early for a hand-over do not count towards the limit of three crashes"
+          + " per scheduled run")
   void stopsAreNoCrashes() throws Exception {
     election.schedule(
         "report",
@@ -231,7 +248,9 @@ class ManualClockTest {
   }
 
   @Test
-  @DisplayName("A run by hand that stops for a hand-over is no success of a repeatable job")
+  @DisplayName(
+      "A manually triggered run of an at-least-once job is recorded as INTERRUPTED if it stops"
+          + " early for a hand-over")
   void runByHandStops() throws Exception {
     election.grant().schedule("report", REPEATABLE, this::record);
     election.awaitJobs(Await.TIMEOUT);
@@ -246,7 +265,7 @@ class ManualClockTest {
   }
 
   @Test
-  @DisplayName("A job's next tick is no earlier than the end of its initial delay")
+  @DisplayName("A job's next scheduled time is never earlier than the end of its initial delay")
   void initialDelay() throws Exception {
     Duration minute = Duration.ofMinutes(1);
     election.grant().schedule("rate", Schedule.every(minute).withInitialDelay(HOUR), this::record);
@@ -261,7 +280,7 @@ class ManualClockTest {
   }
 
   @Test
-  @DisplayName("awaitJobs names the jobs that are still running when it times out")
+  @DisplayName("If awaitJobs() times out, the exception lists the jobs that are still running")
   void timesOut() throws Exception {
     election.schedule("report", NIGHTLY, this::blockInFirstTerm);
     election.grant().advance(HOUR);
@@ -271,7 +290,9 @@ class ManualClockTest {
   }
 
   @Test
-  @DisplayName("advance refuses a negative time, and an election that follows the real clock")
+  @DisplayName(
+      "ManualElection.advance() throws if the duration is negative or if the election uses the"
+          + " real clock")
   void refuses() {
     assertThrows(IllegalArgumentException.class, () -> election.advance(HOUR.negated()));
     try (ManualElection real = new ManualElection("b")) {

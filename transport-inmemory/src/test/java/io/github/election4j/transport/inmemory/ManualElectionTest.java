@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("ManualElection")
+@DisplayName("ManualElection: the test double for Election")
 class ManualElectionTest {
 
   private final ManualElection election = new ManualElection("a");
@@ -54,7 +54,9 @@ class ManualElectionTest {
   }
 
   @Test
-  @DisplayName("The tasks of a ManualElection have ended when lose, handOver or close returns")
+  @DisplayName(
+      "The tasks of a ManualElection have terminated by the time lose(), handOver() or close()"
+          + " returns")
   void endsTasks() {
     election.whileLeader(this::work);
     election.grant().lose();
@@ -94,7 +96,7 @@ class ManualElectionTest {
   }
 
   @Test
-  @DisplayName("A ManualElection leads only while it is both granted and eligible")
+  @DisplayName("A ManualElection leads only if grant() has been called and the member is eligible")
   void eligibility() throws Exception {
     election.whileLeader(this::work);
     election.eligible(false);
@@ -109,8 +111,8 @@ class ManualElectionTest {
 
   @Test
   @DisplayName(
-      "A ManualElection does not restart a whileLeaderOnce task, or a task whose registration is"
-          + " closed")
+      "A ManualElection does not restart a whileLeaderOnce() task, or a task whose registration"
+          + " is closed")
   void registrations() {
     election.whileLeaderOnce(this::work);
     Registration registration = election.whileLeader(this::work);
@@ -122,8 +124,8 @@ class ManualElectionTest {
 
   @Test
   @DisplayName(
-      "runIfLeader of a ManualElection runs only on the leader, and leaves no interrupt on the"
-          + " calling thread")
+      "ManualElection.runIfLeader() runs its task only on the leader, and does not leave the"
+          + " calling thread interrupted")
   @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
   void runIfLeader() throws Exception {
     assertFalse(election.runIfLeader(this::work));
@@ -151,8 +153,8 @@ class ManualElectionTest {
 
   @Test
   @DisplayName(
-      "After a task fails, a ManualElection retries it at the next grant or resigns, as its"
-          + " OnFailure policy specifies")
+      "After a task fails, a ManualElection either retries it at the next grant() or resigns,"
+          + " according to the OnFailure policy")
   void policies() {
     election.whileLeader(ManualElectionTest::fail);
     election.whileLeader(ManualElectionTest::fail, OnFailure.retry());
@@ -187,7 +189,8 @@ class ManualElectionTest {
 
   @Test
   @DisplayName(
-      "A ManualElection changes its members only as the leader, and refuses an invalid list")
+      "A ManualElection accepts a membership change only while it leads, and rejects an invalid"
+          + " member list")
   void members() {
     List<Member> both = List.of(Member.of("a", "a"), Member.of("b", "b"));
     assertThrows(NotLeaderException.class, () -> election.updateMembers(both, Duration.ZERO));

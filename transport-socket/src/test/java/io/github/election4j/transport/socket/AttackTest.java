@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The transport under attack by strangers")
+@DisplayName("The socket transport under attack by unauthenticated clients")
 class AttackTest {
 
   private static final Hello GHOST = new Hello(Node.GROUP, "ghost", 1);
@@ -62,8 +62,8 @@ class AttackTest {
 
   @Test
   @DisplayName(
-      "Strangers that hold many connections cannot lock out a member, and an operator can connect"
-          + " once they have left")
+      "Unauthenticated clients that hold many connections cannot lock out a member, and an"
+          + " operator can connect after they leave")
   void idleConnectionsDoNotKeepMembersOut() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
     Node b = serve("b", Patient.OPTIONS);
@@ -84,8 +84,8 @@ class AttackTest {
 
   @Test
   @DisplayName(
-      "Connections that falsely claim a member's id neither lock that member out nor cause it to be"
-          + " suspected")
+      "Connections that falsely claim a member's id neither lock that member out nor cause it to"
+          + " be suspected of having failed")
   void falseClaimsDoNotEvictTheConnectionInUse() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
     Node b = serve("b", Patient.OPTIONS);
@@ -101,8 +101,8 @@ class AttackTest {
 
   @Test
   @DisplayName(
-      "A stranger that sends many hellos on one connection makes the member keep at most one"
-          + " stream")
+      "A member keeps at most one stream for an unknown client that sends many hello frames on"
+          + " one connection")
   void repeatedHellosKeepOneStream() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
     RawConnection ghost = greet(a, GHOST);
@@ -116,7 +116,8 @@ class AttackTest {
 
   @Test
   @DisplayName(
-      "A member's hello contains its incarnation only if the caller claims to be a known peer")
+      "A member reveals its incarnation number in the handshake only if the caller claims to be a"
+          + " known peer")
   void helloHidesIncarnationFromStrangers() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
     a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
@@ -156,7 +157,8 @@ class AttackTest {
 
   @Test
   @DisplayName(
-      "A stranger's idle connection is closed, unless one of its requests is still being processed")
+      "The idle connection of an unauthenticated client is closed, unless one of its requests is"
+          + " still being processed")
   void idleOperatorIsDisconnected() throws Exception {
     Node a = serve("a", Patient.OPTIONS.with(Limit.IDLE_TIME, 100));
     RawConnection waiting = RawConnection.connect(a);
@@ -175,8 +177,8 @@ class AttackTest {
 
   @Test
   @DisplayName(
-      "A member limits the size of an operator's requests and the number that are in progress at a"
-          + " time")
+      "A member limits the size of an operator's requests and the number of its concurrent"
+          + " requests")
   void operatorRequestsAreBounded() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
     RawConnection large = greet(a, OPERATOR);
@@ -196,8 +198,8 @@ class AttackTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "Strangers that do not read their replies are disconnected at the memory limits, and members"
-          + " are still served")
+      "Unknown clients that do not read their replies are disconnected at the memory limits, and"
+          + " members are still served")
   void unreadRepliesAreBounded() throws Exception {
     TransportOptions few =
         Patient.OPTIONS.with(Limit.BYTES_OF_CONNECTION, 64 << 10).with(Limit.BYTES, 256 << 10);

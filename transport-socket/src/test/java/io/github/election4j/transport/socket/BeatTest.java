@@ -31,7 +31,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Runs in virtual time, because a repetition ends after 20 intervals without an echo. */
-@DisplayName("Requests that the transport repeats in beats")
+@DisplayName("Requests that the transport resends periodically in BEAT frames")
 class BeatTest {
 
   private static final Duration INTERVAL = Duration.ofMillis(25);
@@ -108,8 +108,8 @@ class BeatTest {
 
   @Test
   @DisplayName(
-      "A repeated request reaches the handler at each beat, and each confirmation carries the time"
-          + " at which its beat was sent")
+      "A periodically resent request reaches the handler each time, and each confirmation reports"
+          + " when the request was resent")
   void isConfirmedAtEachBeat() throws Exception {
     long before = network.nanoTime();
     RepeatingReceiver receiver = send(1);
@@ -124,7 +124,8 @@ class BeatTest {
 
   @Test
   @DisplayName(
-      "The repetition of a request stops when the receiver ends it, and the sender is notified")
+      "The transport stops resending a periodic request, and notifies the sender, when the"
+          + " receiver cancels it")
   void stopsWhenTheServerEndsIt() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
@@ -141,7 +142,8 @@ class BeatTest {
 
   @Test
   @DisplayName(
-      "A repeated request no longer reaches the handler after the sender has ended the repetition")
+      "A periodically resent request no longer reaches the handler after the sender has cancelled"
+          + " it")
   void stopsWhenTheClientEndsIt() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
@@ -159,7 +161,7 @@ class BeatTest {
 
   @Test
   @DisplayName(
-      "Ending the repetition of one request does not end the repetition of a later request to the"
+      "Cancelling one periodically resent request does not cancel a later periodic request to the"
           + " same member")
   void endingOneLeavesALaterOneRunning() throws Exception {
     RepeatingReceiver first = send(1);
@@ -178,7 +180,7 @@ class BeatTest {
   }
 
   @Test
-  @DisplayName("The repetition of a request stops when the connection ends")
+  @DisplayName("The transport stops resending a periodic request when the connection is closed")
   void stopsWhenTheConnectionCloses() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
@@ -190,8 +192,8 @@ class BeatTest {
 
   @Test
   @DisplayName(
-      "The repeated requests of different elections between the same two processes share their"
-          + " beats")
+      "The periodic requests of different elections between the same two processes are resent"
+          + " together in one frame")
   void groupsShareBeats() throws Exception {
     try (Node other = Node.serve(client.provider, "other", client.member, 1)) {
       Transport otherServing = serverProcess.open(new TransportContext("other", server, 1));
@@ -212,8 +214,8 @@ class BeatTest {
 
   @Test
   @DisplayName(
-      "The repetition of a request continues when a call for another member at the same address is"
-          + " refused")
+      "The transport keeps resending a periodic request after a call to another member at the"
+          + " same address is refused")
   void survivesACallForAnotherMember() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
@@ -230,7 +232,9 @@ class BeatTest {
   }
 
   @Test
-  @DisplayName("A repeated request does not wait for the beat of a request with a longer interval")
+  @DisplayName(
+      "A periodic request is resent at its own interval, even if an earlier periodic request has"
+          + " a longer interval")
   void shorterIntervalReschedulesTheBeat() throws Exception {
     RepeatingReceiver slow = new RepeatingReceiver(Duration.ofDays(36_500));
     client.transport.send(server, Node.heartbeat(1), Node.TIMEOUT, slow);
@@ -240,7 +244,9 @@ class BeatTest {
   }
 
   @Test
-  @DisplayName("All repeated requests are confirmed even if there are more than fit into one beat")
+  @DisplayName(
+      "All periodically resent requests are confirmed, even if they do not fit into a single BEAT"
+          + " frame")
   void manyCallsUseSeveralBeats() throws Exception {
     List<RepeatingReceiver> all = new ArrayList<>();
     for (int round = 0; round <= ConnectionInternals.MAX_CALLS_PER_BEAT; round++) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A busy port")
+@DisplayName("The order of events on an overloaded port")
 class BusyPortTest {
 
   private static final int SLOW = 10;
@@ -173,8 +173,8 @@ class BusyPortTest {
 
   @Test
   @DisplayName(
-      "A busy port processes the echo of a beat without first handling all calls that have timed"
-          + " out")
+      "An overloaded port processes a heartbeat acknowledgement without first handling all calls"
+          + " that have timed out")
   void echoOvertakesTimeouts() throws Exception {
     try (RawConnection follower = follower()) {
       Frame beat = follower.read();
@@ -198,8 +198,8 @@ class BusyPortTest {
 
   @Test
   @DisplayName(
-      "A busy port processes all frames of a connection before it processes the end of that"
-          + " connection")
+      "An overloaded port processes all frames received on a connection before it handles the"
+          + " closing of that connection")
   void closeDoesNotOvertakeFrames() throws Exception {
     try (RawConnection leader = leader()) {
       leader.send(slowRequests().toArray(Frame[]::new)).endOutput();

@@ -39,8 +39,8 @@ class ConnectErrorsTest {
 
   @Test
   @DisplayName(
-      "The transport determines the JDK's message for a refused connection without blocking the"
-          + " only carrier of virtual threads")
+      "Determining the JDK's message for a refused connection does not hang if virtual threads"
+          + " have only one carrier thread")
   void initializesOnASingleCarrierThread() throws Exception {
     Process process =
         new ProcessBuilder(

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 4 rule 16, Repetition, against a leader that the test plays frame by frame. */
-@DisplayName("A follower's transport")
+@DisplayName("The acknowledgement of batched heartbeats by a follower's transport")
 class EchoAtFollowerTest {
 
   private static final Hello LEADER = new Hello(Node.GROUP, "a", 1);
@@ -99,8 +99,8 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName(
-      "A follower's transport delivers and confirms only those requests in a beat whose replies are"
-          + " being repeated")
+      "In a batch of resent heartbeats, a follower's transport delivers and acknowledges only"
+          + " those with a reply still in force")
   void confirmsNamedOnly() throws Exception {
     greet();
     repeat(1);
@@ -114,8 +114,8 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName(
-      "A follower's transport does not confirm a request whose repetition ends while the handler"
-          + " processes the beat")
+      "A follower's transport does not acknowledge a resent heartbeat if the handler withdraws"
+          + " its reply while processing it")
   void doesNotConfirmAReplyThatEndsDuringTheBeat() throws Exception {
     greet();
     AtomicReference<Runnable> end = new AtomicReference<>();
@@ -126,7 +126,8 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName(
-      "A follower's transport confirms no request of a stream that a second hello has replaced")
+      "A follower's transport does not acknowledge resent heartbeats of a stream that a second"
+          + " handshake has replaced")
   void doesNotConfirmAReplacedStream() throws Exception {
     greet();
     repeat(1);
@@ -141,8 +142,8 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName(
-      "After a late reply on an ended stream, a follower's transport does not credit another"
-          + " stream's beats to the old request")
+      "After a late reply on a closed stream, a follower's transport does not attribute another"
+          + " stream's heartbeats to that stream")
   void beatsOfOthersDoNotReachAClosedStream() throws Exception {
     greet();
     RequestHandler.Answer late = offer(1);
@@ -157,7 +158,8 @@ class EchoAtFollowerTest {
   }
 
   @Test
-  @DisplayName("A follower's transport does not confirm a request that it has already refused")
+  @DisplayName(
+      "A follower's transport does not acknowledge a resent heartbeat that it has already refused")
   void doesNotConfirmARefusedRequest() throws Exception {
     greet();
     RequestHandler.Answer answer = offer(1);
@@ -169,8 +171,8 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName(
-      "A follower's transport sends plain replies to a leader of preview 2, and answers none of its"
-          + " beats")
+      "A follower's transport sends ordinary replies to a leader running preview 2, and does not"
+          + " acknowledge its BEAT frames")
   void repeatsNothingForAnEarlierRelease() throws Exception {
     assertEquals(Frames.SHARES, leader.send(LEADER.toFrame(Frames.SHARES)).read().correlation());
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 4 rule 16, Repetition, against a follower that the test plays frame by frame. */
-@DisplayName("A leader's transport")
+@DisplayName("The handling of batched heartbeat acknowledgements by a leader's transport")
 class EchoAtLeaderTest {
 
   /** A repetition ends after 20 intervals without an echo, which a stall must not reach. */
@@ -96,8 +96,8 @@ class EchoAtLeaderTest {
 
   @Test
   @DisplayName(
-      "A leader's transport counts the calls that an echo confirms, and ends the repetition of the"
-          + " other calls without a failure")
+      "A leader's transport reports the heartbeats that an ECHO frame acknowledges, and stops"
+          + " resending the others without an error")
   void countsSetBitsOnly() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver silent = new RepeatingReceiver(INTERVAL);
@@ -113,7 +113,8 @@ class EchoAtLeaderTest {
 
   @Test
   @DisplayName(
-      "A leader's transport counts an echo only once, and from the time before its beat was sent")
+      "A leader's transport reports a duplicated acknowledgement only once, with the time at"
+          + " which the heartbeat was sent")
   void countsFromTheBeat() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);
@@ -130,8 +131,8 @@ class EchoAtLeaderTest {
 
   @Test
   @DisplayName(
-      "A bit in the echo of one beat does not confirm a call that has the same position in another"
-          + " beat")
+      "The acknowledgement of one heartbeat batch does not confirm the heartbeat at the same"
+          + " position in another batch")
   void bitConfirmsOnlyTheCallOfItsOwnBeat() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver earlier = new RepeatingReceiver(INTERVAL);
@@ -152,8 +153,8 @@ class EchoAtLeaderTest {
 
   @Test
   @DisplayName(
-      "A leader's transport does not count a beat that is sent back in place of an echo, as preview"
-          + " 2 does")
+      "A leader's transport does not treat its own BEAT frame as an acknowledgement if the peer"
+          + " sends it back, as preview 2 does")
   void beatIsNoEcho() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);
@@ -165,7 +166,9 @@ class EchoAtLeaderTest {
   }
 
   @Test
-  @DisplayName("A leader's transport ends the repetitions to a follower that sends no echo")
+  @DisplayName(
+      "A leader's transport stops resending heartbeats to a follower that does not acknowledge"
+          + " them")
   void endsRepetitionsWithoutEchoes() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver receiver = new RepeatingReceiver(Duration.ofMillis(1));
@@ -178,8 +181,8 @@ class EchoAtLeaderTest {
 
   @Test
   @DisplayName(
-      "A leader's transport sends plain requests to a follower of preview 2, and fails a call that"
-          + " gets a repeated reply")
+      "A leader's transport sends ordinary requests to a follower running preview 2, and fails a"
+          + " call answered by a REPEATED frame")
   void repeatsNothingForAnEarlierRelease() throws Exception {
     connect(hello -> hello);
     RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
-@DisplayName("Evidence that a peer's process has ended")
+@DisplayName("The detection of a peer process that has terminated")
 class EvidenceTest {
 
   private static final Hello B = new Hello(Node.GROUP, "b", 1);
@@ -39,8 +39,8 @@ class EvidenceTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "When a peer's process is killed, the transport reports each kind of evidence promptly and"
-          + " only once")
+      "When a peer's process is killed, the transport reports CONNECTION_ENDED and"
+          + " CONNECT_REFUSED once each")
   void killedProcessIsReportedOnce(TestReporter reporter) throws Exception {
     Member b = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
@@ -75,8 +75,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The end of an incoming connection from a known peer is reported as evidence, even if no call"
-          + " was made")
+      "The transport reports a known peer as suspected when the peer's incoming connection"
+          + " closes, even if no call was made")
   void lostInboundConnectionIsEvidence() throws Exception {
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
@@ -89,7 +89,7 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The transport withdraws its evidence when the peer is reachable again, even if no call is"
+      "The transport stops suspecting a peer when the peer is reachable again, even if no call is"
           + " made")
   void reachablePeerIsAcquitted() throws Exception {
     Member b = Member.of("b", FreePorts.nextAddress());
@@ -106,8 +106,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The end of an incoming connection is not evidence while the outgoing connection to that peer"
-          + " is open")
+      "The transport does not suspect a peer whose incoming connection closes while the outgoing"
+          + " connection is still open")
   void losingOneDirectionIsNoEvidence() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -125,8 +125,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "A refused connection is reported as evidence only after the peer's incoming connection has"
-          + " also ended")
+      "The transport suspects a peer that refuses connections only after the peer's incoming"
+          + " connection has also closed")
   void refusalCountsOnlyWithoutInboundConnection() throws Exception {
     try (Node a = Node.serve("a")) {
       Member refusing = Member.of("b", FreePorts.nextAddress());
@@ -147,8 +147,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The end of the only connection to a peer is not evidence as long as the transport can"
-          + " reconnect to that peer")
+      "The transport does not suspect a peer whose only connection closes, as long as"
+          + " reconnecting succeeds")
   void successfulReconnectIsNoEvidence() throws Exception {
     // Fast retries follow the loss of a connection that has outlived the longest pause. They would
     // delay the evidence, so no stall may reach that pause.
@@ -172,8 +172,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The end of a peer's newest connection is evidence even if an older, unused connection still"
-          + " appears to be open")
+      "The transport suspects a peer whose newest connection closes, even if an older, unused"
+          + " connection still appears open")
   void replacedConnectionDoesNotHideALoss() throws Exception {
     Member refusing = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
@@ -193,7 +193,8 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("The end of one of a peer's two connections is not evidence if both were in use")
+  @DisplayName(
+      "The transport does not suspect a peer when one of the peer's two active connections closes")
   void losingOneOfTwoUsedConnectionsIsNoEvidence() throws Exception {
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
@@ -246,8 +247,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "A higher incarnation is evidence if it answers at the peer's address, but not if an incoming"
-          + " hello merely claims it")
+      "The transport reports a peer's restart if a newer process answers at its address, but not"
+          + " if an incoming caller claims one")
   void newIncarnationCountsOnlyWhereDialled() throws Exception {
     Member b = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
@@ -271,8 +272,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The transport reports no evidence about callers that are not peers, and none after it is"
-          + " closed")
+      "The transport never reports callers other than its peers as suspected, and reports nobody"
+          + " after it is closed")
   void noEvidenceAboutNonPeersOrAfterClose() throws Exception {
     Node a = Node.serve("a");
     try (Node b = Node.serve("b")) {

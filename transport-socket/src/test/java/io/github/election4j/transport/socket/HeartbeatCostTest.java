@@ -104,8 +104,8 @@ class HeartbeatCostTest {
 
   @Test
   @DisplayName(
-      "The heartbeats of ten groups that are sent in one turn cause at most half as many wake-ups"
-          + " as separate heartbeats")
+      "Sending the heartbeats of ten groups together causes at most half as many thread wake-ups"
+          + " as sending them separately")
   void heartbeatsOfOneTurnShareAWakeUp() throws Exception {
     int groups = 10;
     Member to = Member.of("b", FreePorts.nextAddress());

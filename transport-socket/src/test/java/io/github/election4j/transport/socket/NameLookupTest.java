@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A name lookup")
+@DisplayName("Host name lookups")
 class NameLookupTest {
 
   /** Threads that begin when the test says so: a name service that takes its time. */
@@ -40,7 +40,7 @@ class NameLookupTest {
   }
 
   @Test
-  @DisplayName("Members at one port that need the same host name share a single name lookup")
+  @DisplayName("Members that share a port and need the same host name share a single name lookup")
   void membersShareOneLookup() throws Exception {
     SocketTransport provider = Node.provider(Patient.OPTIONS, this::make);
     Member a = Member.of("a", FreePorts.nextAddress());

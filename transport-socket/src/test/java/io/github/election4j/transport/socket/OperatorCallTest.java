@@ -26,13 +26,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("An operator's call")
+@DisplayName("One-off requests of an operator to a member")
 class OperatorCallTest {
 
   @Test
   @DisplayName(
-      "SocketTransport.ask gets a member's reply without being a member itself, and leaves no"
-          + " connection open")
+      "SocketTransport.ask() returns a member's reply to a caller that is not a member, and then"
+          + " closes the connection")
   void getsAReplyAndClosesItsConnection() throws Exception {
     try (Node a = Node.serve("a")) {
       for (int i = 0; i < 3; i++) {
@@ -49,7 +49,7 @@ class OperatorCallTest {
 
   @Test
   @DisplayName(
-      "SocketTransport.ask throws an IOException if the connection is refused or the address is"
+      "SocketTransport.ask() throws an IOException if the connection is refused or the address is"
           + " malformed")
   void failsIfNobodyListens() {
     String free = FreePorts.nextAddress();
@@ -65,7 +65,7 @@ class OperatorCallTest {
 
   @Test
   @DisplayName(
-      "SocketTransport.ask throws an IOException if the member does not reply within the timeout")
+      "SocketTransport.ask() throws an IOException if the member does not reply within the timeout")
   void failsAtItsTimeout() throws Exception {
     try (Node silent = Node.openOnly(Member.of("a", FreePorts.nextAddress()))) {
       assertThrows(
@@ -77,7 +77,7 @@ class OperatorCallTest {
   }
 
   @Test
-  @DisplayName("An interrupt ends SocketTransport.ask at once, even on a platform thread")
+  @DisplayName("An interrupt aborts SocketTransport.ask() immediately, even on a platform thread")
   void isInterruptible() throws Exception {
     try (Node silent = Node.openOnly(Member.of("a", FreePorts.nextAddress()))) {
       FutureTask<Object> asking =
@@ -96,8 +96,8 @@ class OperatorCallTest {
 
   @Test
   @DisplayName(
-      "SocketTransport.ask uses a platform thread that ends with the call, because a virtual thread"
-          + " would delay the JVM's exit")
+      "SocketTransport.ask() uses a short-lived platform thread, because a virtual thread would"
+          + " delay the JVM's exit")
   void usesAPlatformThreadThatEndsWithTheCall() throws Exception {
     try (Node silent = Node.openOnly(Member.of("a", FreePorts.nextAddress()))) {
       String address = silent.member.address();
@@ -123,7 +123,7 @@ class OperatorCallTest {
 
   @Test
   @DisplayName(
-      "SocketTransport.awaitReachable returns once any server accepts connections at the address")
+      "SocketTransport.awaitReachable() returns once any server accepts connections at the address")
   void awaitsAReachablePort() throws Exception {
     int port = FreePorts.next();
     FutureTask<Boolean> waiting =
@@ -146,8 +146,8 @@ class OperatorCallTest {
   @Test
   @Tag("real-time")
   @DisplayName(
-      "If SocketTransport.awaitReachable times out, the exception has the last connection failure"
-          + " as its cause")
+      "If SocketTransport.awaitReachable() times out, the cause of the exception is the last"
+          + " connection failure")
   void reportsTheLastFailureOfAnUnreachablePort() {
     TimeoutException late =
         assertThrows(

@@ -96,8 +96,8 @@ class OperatorConnectionTest {
 
   @Test
   @DisplayName(
-      "An OperatorConnection stays open while the groups that it queries are absent, start and"
-          + " close")
+      "An OperatorConnection stays open when a queried group does not exist, starts later or is"
+          + " closed")
   void outlivesGroups() throws Exception {
     serve("lasting");
     assertAbsent("passing");

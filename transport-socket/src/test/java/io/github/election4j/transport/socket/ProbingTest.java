@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@DisplayName("Many elections that cannot reach a process")
+@DisplayName("Reconnection of many elections to an unreachable process")
 class ProbingTest {
 
   private static final int GROUPS = 60;
@@ -149,8 +149,8 @@ class ProbingTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName(
-      "Elections that cannot reach a process make at most one attempt per minimum back-off in"
-          + " total, and all connect after its hello")
+      "Elections that cannot reach the same process together make at most one connection attempt"
+          + " per minimum back-off")
   void attemptsDoNotMultiply(Obstacle obstacle) throws IOException {
     place(obstacle);
     startHere();
@@ -171,8 +171,8 @@ class ProbingTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName(
-      "All elections reconnect within the maximum back-off to a returning process that does not"
-          + " connect to them itself")
+      "When a peer process comes back, all elections reconnect within the maximum back-off, even"
+          + " if it does not contact them")
   void oneSuccessServesAll(Obstacle obstacle) throws IOException {
     place(obstacle);
     startHere();
@@ -210,7 +210,8 @@ class ProbingTest {
 
   @Test
   @DisplayName(
-      "If a returning process runs only one of many groups, the election of that group reconnects")
+      "If a peer process comes back with only one of its many groups, the election of that group"
+          + " reconnects")
   void absentGroupsDoNotBlockAnother() throws IOException {
     place(Obstacle.CLOSE);
     startHere();
@@ -230,8 +231,8 @@ class ProbingTest {
 
   @Test
   @DisplayName(
-      "While a process runs none of their groups, elections take turns probing it, and so find a"
-          + " group that it starts later")
+      "Elections take turns connecting to a process that runs none of their groups, so a group"
+          + " that starts there later is found")
   void rejectedGroupsTakeTurns() throws IOException {
     startThere(GROUPS);
     startHere();
@@ -250,8 +251,8 @@ class ProbingTest {
   /** Design, section 6 rule 7, Proof of death. */
   @Test
   @DisplayName(
-      "Every election gets evidence when a peer's port closes connections, and proof of death when"
-          + " that port later refuses them")
+      "Every election suspects a peer whose port closes connections, and considers it dead once"
+          + " the port refuses connections")
   void eachElectionGetsEvidenceAndProof() throws IOException {
     network.failConnects(PORT_OF_A, new NoRouteToHostException());
     startAllThere(A);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The properties of the transport")
+@DisplayName("The configuration properties of the socket transport")
 class PropertiesTest {
 
   @TempDir private Path folder;
@@ -47,7 +47,8 @@ class PropertiesTest {
   }
 
   @Test
-  @DisplayName("The socket transport is unchanged if none of its properties is set")
+  @DisplayName(
+      "The configuration of the socket transport is unchanged if none of its properties is set")
   void none() {
     assertSame(plain, with(Map.of("id", "a")));
   }

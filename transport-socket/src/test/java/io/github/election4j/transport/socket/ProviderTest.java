@@ -59,7 +59,8 @@ class ProviderTest {
 
   @Test
   @DisplayName(
-      "For a malformed address, addressFault of the socket transport states the expected format")
+      "For a malformed address, SocketTransport.addressFault() returns a message with the"
+          + " expected format")
   void explainsInvalidAddresses() {
     SocketTransport transport = new SocketTransport();
     assertEquals(Optional.empty(), transport.addressFault("10.0.0.1:7400"));
@@ -68,8 +69,8 @@ class ProviderTest {
 
   @Test
   @DisplayName(
-      "A start is refused if two members' addresses resolve to the same host and port, even if they"
-          + " are spelled differently")
+      "A member fails to start if two members' addresses resolve to the same host and port, even"
+          + " if they are spelled differently")
   void rejectsTwoMembersAtOneSocketAddress() {
     ElectionBuilder builder =
         Election.builder("a")
@@ -91,7 +92,8 @@ class ProviderTest {
 
   @Test
   @DisplayName(
-      "The socket transport returns no destinations for an address with an unknown host name")
+      "SocketTransport.destinations() returns an empty set for an address with an unknown host"
+          + " name")
   void unknownNameHasNoDestination() {
     Map<String, Set<String>> places =
         withUnknownName("no-such-host.invalid")

@@ -41,8 +41,8 @@ class ReconnectTest {
 
   @Test
   @DisplayName(
-      "During the reconnect pause after a failed connection, calls to the peer fail at once without"
-          + " a new attempt")
+      "During the back-off after a failed connection, calls to the peer fail immediately without"
+          + " a new connection attempt")
   void callsFailFastDuringBackoff() throws Exception {
     try (Node a = serveWithPause(FOR_EVER)) {
       Member b = Member.of("b", FreePorts.nextAddress());
@@ -56,7 +56,8 @@ class ReconnectTest {
   }
 
   @Test
-  @DisplayName("An incoming connection from a peer ends the reconnect pause for that peer at once")
+  @DisplayName(
+      "An incoming connection from a peer immediately cancels the reconnect back-off for that peer")
   void inboundHelloEndsBackoff() throws Exception {
     try (Node a = serveWithPause(FOR_EVER)) {
       Member b = Member.of("b", FreePorts.nextAddress());
@@ -69,7 +70,7 @@ class ReconnectTest {
   }
 
   @Test
-  @DisplayName("The transport connects and reconnects to a listed peer even if no call is made")
+  @DisplayName("The transport connects and reconnects to a configured peer even if no call is made")
   void namedPeersAreKeptConnected() throws Exception {
     try (Node a = Node.serve("a")) {
       Member b = Member.of("b", FreePorts.nextAddress());
@@ -84,8 +85,8 @@ class ReconnectTest {
 
   @Test
   @DisplayName(
-      "The transport closes the connection to a peer that is no longer listed, and does not suspect"
-          + " that peer")
+      "The transport disconnects from a peer that is removed from the peer list, and does not"
+          + " report it as suspected")
   void removedPeerIsClosedWithoutEvidence() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -101,8 +102,8 @@ class ReconnectTest {
 
   @Test
   @DisplayName(
-      "Until its peers are listed, a transport keeps connections only to the eight peers that it"
-          + " called last")
+      "Until peersChanged() is called, a transport keeps connections only to the eight most"
+          + " recently called peers")
   void fewConnectionsStayUntilPeersAreNamed() throws Exception {
     List<Node> peers = new ArrayList<>();
     try (Node a = Node.serve("a")) {
@@ -122,8 +123,8 @@ class ReconnectTest {
 
   @Test
   @DisplayName(
-      "A peer's process that lacks the group is counted as a fault only if that persists, because"
-          + " the process may be starting")
+      "Reaching a process that does not run the caller's group is counted as an error only if it"
+          + " persists beyond startup")
   void absentGroupIsCountedOnlyAfterStartup() throws Exception {
     try (Node a = serveWithPause(Duration.ofMillis(1));
         Node other =

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 6 rule 7, Proof of death: what a host itself refuses, and what is none of it. */
-@DisplayName("A refused connection as proof of death")
+@DisplayName("A refused connection as a sign that the peer's process has terminated")
 class RefusalTest {
 
   private static void awaitEvidence(Node watcher) throws Exception {
@@ -41,8 +41,8 @@ class RefusalTest {
 
   @Test
   @DisplayName(
-      "A refused connection is proof of death at the address where the peer's current incarnation"
-          + " was reached, even through a host name")
+      "A peer is reported as dead if a connection is refused at the address where it was last"
+          + " reached, even through a host name")
   void countsWhereTheIncarnationWasMet() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -59,8 +59,8 @@ class RefusalTest {
 
   @Test
   @DisplayName(
-      "A refused connection is not proof of death if the peer's address has changed since the peer"
-          + " was reached")
+      "A refused connection does not mark a peer as dead if the peer's address has changed since"
+          + " it was last reached")
   void doesNotCountAtAnotherAddress() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -74,8 +74,8 @@ class RefusalTest {
 
   @Test
   @DisplayName(
-      "A refused connection is not proof of death after a hello has claimed a later incarnation of"
-          + " the peer")
+      "A refused connection does not mark a peer as dead after an incoming handshake has claimed"
+          + " that the peer restarted")
   void doesNotCountAfterAClaimOfALaterIncarnation() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -92,7 +92,7 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("A refused connection is not proof of death for a peer that was never reached")
+  @DisplayName("A refused connection does not mark a peer as dead if the peer was never reached")
   void doesNotCountForAPeerNeverMet() throws Exception {
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));

@@ -86,7 +86,8 @@ class ReleasedPeerTest {
 
   @Test
   @DisplayName(
-      "A member replies to a caller of preview 1 with the same bytes as a member of preview 1")
+      "A member replies to a caller running preview 1 with exactly the bytes that preview 1 would"
+          + " send")
   void answersWithTheReleasedBytes() throws Exception {
     Member self = Member.of("b", FreePorts.nextAddress());
     try (Endpoint member = open(self, 7);
@@ -115,8 +116,8 @@ class ReleasedPeerTest {
 
   @Test
   @DisplayName(
-      "A member sends a peer of preview 1 the same bytes as preview 1 does, except that its hello"
-          + " asks to share the connection")
+      "A member sends the same bytes to a preview 1 peer as preview 1 would, except for a"
+          + " connection-sharing flag in the handshake")
   void callsWithTheReleasedBytes() throws Exception {
     try (ServerSocket older = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         Endpoint member = open(Member.of("a", FreePorts.nextAddress()), 5)) {

@@ -68,8 +68,8 @@ class SecondTransportTest {
 
   @Test
   @DisplayName(
-      "A second transport at the same address is refused if its options differ, and the message"
-          + " states the difference")
+      "Opening a second transport at the same address fails if its options differ, and the"
+          + " message states the difference")
   void differs() throws Exception {
     Path copy = Files.copy(pair, folder.resolve("copy.pem"));
     Path others = TestAuthority.trust(folder.resolve("other.pem"), TestAuthority.named("other"));
@@ -81,7 +81,8 @@ class SecondTransportTest {
 
   @Test
   @DisplayName(
-      "A second transport at the same address is refused if its group already has a member there")
+      "Opening a second transport at the same address fails if a member of the same group already"
+          + " uses that address")
   void sameGroup() throws Exception {
     assertRefused(with(pair, trusted), "x", "another member of group 'x'");
   }

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 
 @Tag("thorough")
-@DisplayName(
-    "A transport that shares its port among ten elections satisfies the contract of a transport")
+@DisplayName("The Transport contract, applied to a port that ten elections share")
 class SharedPortContractTest extends SocketTransportContractTest {
 
   private static final int NEIGHBOURS = 9;

@@ -147,8 +147,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "Groups at one address share a connection even if the first group finds no peer at the other"
-          + " end")
+      "Groups at one address share a connection even if the remote process rejects the handshake"
+          + " of the first group")
   void connectionIsSharedAfterTheFirstHelloIsRejected() throws Exception {
     opened.add(Node.serve(Patient.transport(), "group-9", second, 1));
     for (int group = 0; group < GROUPS; group++) {
@@ -189,8 +189,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "When a group leaves a shared port, only its own peer gets evidence, the other groups"
-          + " continue, and the last group frees the port")
+      "Closing one group on a shared port does not affect the other groups, and closing the last"
+          + " group frees the port")
   void lastMemberFreesThePort() throws Exception {
     List<Node> here = serve(first);
     List<Node> there = serve(second);
@@ -212,8 +212,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "Only one of the groups at an address probes a lost process, and the others reconnect when"
-          + " the process returns")
+      "Only one of the groups at an address keeps retrying an unreachable process, and the others"
+          + " reconnect when it is back")
   void oneMemberProbesALostProcess() throws Exception {
     List<Node> here = serve(first);
     List<Node> there = serve(second);
@@ -245,8 +245,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "When an older connection attempt of another group fails, the group that probes a lost"
-          + " process remains the only prober")
+      "The group that retries an unreachable process for all groups keeps that role when another"
+          + " group's older attempt fails")
   void olderAttemptDoesNotEndProbing() throws Exception {
     List<Node> here = serve(first);
     for (Node node : here) {
@@ -277,8 +277,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "A group that is missing from a peer's process is tried again only after the maximum"
-          + " reconnect pause, or when it sends a hello")
+      "If a peer's process does not run a group, the group retries only after the maximum"
+          + " back-off, or when that peer connects")
   void absentMemberGetsTheMaximumBackoff() throws Exception {
     SocketTransport patient =
         Patient.builder().reconnectPause(Duration.ofMillis(1), Duration.ofHours(1)).build();
@@ -305,8 +305,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "When a peer closes its stream on a shared connection, evidence is reported without another"
-          + " connection attempt")
+      "A peer that closes its stream on a shared connection is reported as suspected without"
+          + " another connection attempt")
   void endOfStreamIsEvidenceWithoutARetry() throws Exception {
     SocketTransport patient =
         Patient.builder().reconnectPause(Duration.ofHours(1), Duration.ofHours(1)).build();
@@ -327,8 +327,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "Groups at one address share a connection attempt that has failed but whose failure has not"
-          + " been reported yet")
+      "Groups at one address share a single connection attempt, even if it has already failed but"
+          + " has not yet reported the failure")
   void unreportedFailedConnectIsShared() throws Exception {
     List<Node> here = serve(first);
     Port port = here.getFirst().transport.port();
@@ -353,7 +353,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "A hello at a shared port is answered with a refusal if the addressed member closes before it"
+      "A pending handshake on a shared port is refused if the addressed member closes before it"
           + " starts serving")
   void deferredHelloIsRefusedOnClose() throws Exception {
     opened.add(Node.serve(Patient.transport(), "x", first, 1));
@@ -368,7 +368,9 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("A member at a busy shared port recognizes its peer from the very first hello")
+  @DisplayName(
+      "A member that starts on an overloaded shared port recognizes its peer in the very first"
+          + " handshake")
   void peersAreKnownBeforeTheFirstHello() throws Exception {
     Node busy = Node.serve(Patient.transport(), "x", first, 1);
     opened.add(busy);
@@ -395,7 +397,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "A hello can open a new stream on a shared connection after all earlier streams have ended")
+      "A handshake can open a new stream on a shared connection after all earlier streams have"
+          + " been closed")
   void connectionWithoutStreamsAcceptsNewOnes() throws Exception {
     WireCodec codec = new WireCodec("x");
     Node node = Node.serve(Patient.transport(), "x", first, 1);

@@ -167,8 +167,8 @@ class SharedPortTlsTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A group that only renewed certificates list can connect, and all groups then share one"
-          + " connection in each direction")
+      "A group that was added by renewing the certificates can connect, and all groups then share"
+          + " one connection per direction")
   void groupAddedAfterARenewal() throws Exception {
     Node here = serve(first, 1).getFirst();
     Node there = serve(second, 1).getFirst();
@@ -201,8 +201,8 @@ class SharedPortTlsTest {
   @ValueSource(booleans = {true, false})
   @Tag("thorough")
   @DisplayName(
-      "A new group can connect after a renewal if only one of the two certificates of the shared"
-          + " connection lacked the group")
+      "A new group can connect over TLS after the only certificate that lacked the group, on"
+          + " either side, has been renewed")
   void oneSideIsRenewedLater(boolean caller) throws Exception {
     List<Node> here = serve(first, caller ? 1 : 2);
     List<Node> there = serve(second, caller ? 2 : 1);

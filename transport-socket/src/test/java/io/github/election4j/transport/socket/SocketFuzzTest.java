@@ -11,13 +11,12 @@ import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Fuzzing of frames and hellos")
+@DisplayName("Fuzzing of frames and handshake messages")
 class SocketFuzzTest {
 
   @Test
   @DisplayName(
-      "Random bytes yield the same frames however they are split into reads, and each frame is"
-          + " either a valid hello or is refused")
+      "Random bytes are decoded into the same frames regardless of how they are split into reads")
   void framesDoNotDependOnHowBytesAreSplit() {
     Random random = new Random(8);
     for (int round = 0; round < 1_500; round++) {
@@ -35,7 +34,7 @@ class SocketFuzzTest {
   }
 
   @Test
-  @DisplayName("A randomly changed hello is either read as a valid hello or refused")
+  @DisplayName("A randomly corrupted hello frame is either parsed as a valid hello or rejected")
   void mutatedHellosAreReadOrRejected() {
     Random random = new Random(9);
     byte[] hello = new Hello("orders", "b", 7).toFrame(0).body();

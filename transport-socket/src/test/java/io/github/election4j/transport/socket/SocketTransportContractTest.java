@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.DisplayName;
 
-@DisplayName("The socket transport satisfies the contract of a transport")
+@DisplayName("The Transport contract, applied to the socket transport")
 class SocketTransportContractTest extends NonBlockingTransportContract {
 
   private final List<Endpoint> opened = new CopyOnWriteArrayList<>();

@@ -103,7 +103,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("A client that sends an HTTP request to a member's port is disconnected and counted")
+  @DisplayName(
+      "A client that sends an HTTP request to a member's port is disconnected and counted as"
+          + " rejected")
   void rejectsAnotherProtocol() throws Exception {
     Node node = serve();
     RawConnection browser = keep(RawConnection.connect(node));
@@ -114,7 +116,8 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("A client whose first frame is not a hello is disconnected and counted")
+  @DisplayName(
+      "A client whose first frame is not a hello frame is disconnected and counted as rejected")
   void rejectsAFirstFrameThatIsNoHello() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.connect(node));
@@ -125,7 +128,7 @@ class StrangersTest {
 
   @Test
   @DisplayName(
-      "A hello for another group is refused and counted, and the refusal does not reveal the"
+      "A handshake for another group is rejected and counted, and the reply does not reveal the"
           + " member's own group")
   void rejectsAnotherGroupWithoutNamingItsOwn() throws Exception {
     Node node = serve();
@@ -137,7 +140,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("A hello with the receiving member's own id is refused and counted")
+  @DisplayName(
+      "A handshake that claims the receiving member's own id is refused and counted as a rejected"
+          + " connection")
   void rejectsItsOwnMemberId() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.greet(node, new Hello(Node.GROUP, "a", 1)));
@@ -147,8 +152,8 @@ class StrangersTest {
 
   @Test
   @DisplayName(
-      "A hello with another protocol version is refused and counted, and the refusal states the"
-          + " expected version")
+      "A handshake with another protocol version is rejected and counted, and the reply states"
+          + " the expected version")
   void rejectsAnotherVersion() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.connect(node));
@@ -160,7 +165,8 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("A client that announces an oversized hello frame is disconnected and counted")
+  @DisplayName(
+      "A client that announces an oversized hello frame is disconnected and counted as rejected")
   void rejectsAnOversizedHello() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.connect(node));
@@ -171,8 +177,8 @@ class StrangersTest {
 
   @Test
   @DisplayName(
-      "A client that announces a frame longer than any message after the handshake is disconnected"
-          + " and counted")
+      "After the handshake, a client that announces a frame above the maximum message size is"
+          + " disconnected and counted as rejected")
   void rejectsAnOversizedFrame() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.greet(node, PEER));
@@ -186,7 +192,7 @@ class StrangersTest {
   @Test
   @DisplayName(
       "A client that sends a malformed request, or a reply in place of a request, is disconnected"
-          + " and counted")
+          + " and counted as rejected")
   void rejectsAMalformedRequest() throws Exception {
     Node node = serve();
     RawConnection first = keep(RawConnection.greet(node, PEER));
@@ -206,8 +212,8 @@ class StrangersTest {
   @Test
   @Tag("real-time")
   @DisplayName(
-      "A client that sends its hello byte by byte is disconnected and counted when the handshake"
-          + " timeout has passed")
+      "A client that sends its hello frame byte by byte is disconnected at the handshake timeout"
+          + " and counted as rejected")
   void rejectsASlowHello() throws Exception {
     Node node = serve(Patient.builder().handshakeTimeout(Duration.ofMillis(200)));
     RawConnection slow = keep(RawConnection.connect(node));
@@ -218,8 +224,8 @@ class StrangersTest {
 
   @Test
   @DisplayName(
-      "A connection beyond the limit for strangers is refused and counted, and the open connections"
-          + " keep working")
+      "A connection beyond the limit for unauthenticated clients is rejected and counted, and the"
+          + " open connections keep working")
   void rejectsConnectionsOverTheLimit() throws Exception {
     Node node =
         serve(
@@ -250,8 +256,8 @@ class StrangersTest {
 
   @Test
   @DisplayName(
-      "If too many handshakes are unfinished, the oldest is disconnected, and members can still"
-          + " connect")
+      "If too many handshakes are in progress, the oldest handshake is aborted, and members can"
+          + " still connect")
   void evictsTheOldestHandshake() throws Exception {
     Node node = serve(Patient.builder().maxHandshakes(2).handshakeTimeout(Duration.ofMinutes(1)));
     RawConnection oldest = keep(RawConnection.connect(node));
@@ -287,8 +293,7 @@ class StrangersTest {
 
   @Test
   @DisplayName(
-      "A client that connects and disconnects without sending anything is not counted as turned"
-          + " away")
+      "A client that connects and disconnects without sending anything is not counted as rejected")
   void doesNotCountAPortProbe() throws Exception {
     Node node = serve();
     RawConnection.connect(node).close();
@@ -313,8 +318,8 @@ class StrangersTest {
 
   @Test
   @DisplayName(
-      "Repeated violations of a limit cause one warning a minute, and rejected hosts cause a"
-          + " bounded number of warnings")
+      "Repeated violations of a connection limit log one warning per minute, and warnings about"
+          + " rejected hosts are capped")
   void limitsTheRateOfWarnings() {
     LineLogger logger = new LineLogger(new ArrayList<>());
     Rejections rejections = new Rejections(new Log(logger, Runnable::run), Clock.SYSTEM);

@@ -101,7 +101,7 @@ class SurvivalTest {
 
   @Test
   @DisplayName(
-      "The transport keeps working if its handler throws Errors for requests and evidence, or"
+      "The transport keeps working if its handler throws an Error from receive() or suspect(), or"
           + " leaves the thread interrupted")
   void survivesAHandlerThatThrowsErrors() throws Exception {
     AtomicInteger evidence = new AtomicInteger();
@@ -152,8 +152,7 @@ class SurvivalTest {
 
   @Test
   @DisplayName(
-      "If the transport fails, it notifies the handler while the port is still open, and then calls"
-          + " fail and the port is freed")
+      "If the transport's event loop fails, the handler is notified before the port is closed")
   void failedLoopNotifiesTheHandlerBeforeThePortCloses() throws Exception {
     Queue<String> reasons = new ConcurrentLinkedQueue<>();
     AtomicBoolean listened = new AtomicBoolean();

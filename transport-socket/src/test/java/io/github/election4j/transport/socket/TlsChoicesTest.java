@@ -128,7 +128,8 @@ class TlsChoicesTest {
   }
 
   @Test
-  @DisplayName("A TLS handshake is ended at the handshake timeout, even if its bytes keep arriving")
+  @DisplayName(
+      "A TLS handshake is aborted at the handshake timeout, even if its bytes keep arriving")
   void slowHandshakeHitsItsDeadline() throws Exception {
     Issued own = certificate("a");
     Node node =

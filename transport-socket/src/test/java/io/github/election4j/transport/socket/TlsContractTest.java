@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The socket transport with TLS satisfies the contract of a transport")
+@DisplayName("The Transport contract, applied to the socket transport with TLS")
 @Tag("thorough")
 class TlsContractTest extends SocketTransportContractTest {
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("A stranger at a member with TLS")
+@DisplayName("Unauthorized clients of a member that uses TLS")
 class TlsStrangersTest {
 
   /** What a stranger would do harm with, said by whom it may be. */
@@ -131,8 +131,7 @@ class TlsStrangersTest {
 
   @Test
   @DisplayName(
-      "A stranger without a certificate is rejected by a member with TLS, and has no effect on the"
-          + " member")
+      "A member that uses TLS rejects a client without a certificate, and is not affected by it")
   void rejectsAMissingCertificate() throws Exception {
     attack(Optional.empty());
     member.expectLine("the peer sent no certificate; expected one");
@@ -140,8 +139,8 @@ class TlsStrangersTest {
 
   @Test
   @DisplayName(
-      "A stranger whose certificate has a member's name but an untrusted issuer has no effect on a"
-          + " member with TLS")
+      "A client whose certificate contains a member's name but has an untrusted issuer cannot"
+          + " affect a member that uses TLS")
   void rejectsAnUntrustedCertificate() throws Exception {
     TestAuthority theirs = TestAuthority.named("theirs");
     attack(
@@ -152,8 +151,8 @@ class TlsStrangersTest {
 
   @Test
   @DisplayName(
-      "A stranger whose certificate has a trusted issuer but is for another group has no effect on"
-          + " a member with TLS")
+      "A client whose certificate has a trusted issuer but is for another group cannot affect a"
+          + " member that uses TLS")
   void rejectsACertificateOfAnotherGroup() throws Exception {
     attack(
         Optional.of(

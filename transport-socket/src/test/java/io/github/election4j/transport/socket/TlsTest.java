@@ -109,8 +109,8 @@ class TlsTest {
 
   @Test
   @DisplayName(
-      "A wildcard certificate works for any member in both directions, and authenticates only the"
-          + " id in the hello")
+      "Any member can use a wildcard certificate as client or server, and is authenticated only"
+          + " as the id in its handshake")
   void wildcardServesEachMember() throws Exception {
     SocketTls shared = tls("shared", uri("*"));
     TlsMember a = keep(TlsMember.with("a", shared));
@@ -127,7 +127,8 @@ class TlsTest {
 
   @Test
   @DisplayName(
-      "A caller with a wildcard certificate can request the status, but is not an operator")
+      "A caller with a wildcard certificate can request the status, but is not authenticated as"
+          + " an operator")
   void wildcardIsNoOperator() throws Exception {
     SocketTls shared = tls("shared", uri("*"));
     TlsMember a = keep(TlsMember.with("a", shared));
@@ -136,7 +137,9 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("A wildcard certificate from an untrusted authority is refused in both directions")
+  @DisplayName(
+      "A wildcard certificate from an untrusted authority is rejected both as a client and as a"
+          + " server certificate")
   void wildcardOfAnotherAuthorityIsRefused() throws Exception {
     TlsMember a = keep(TlsMember.with("a", tls("shared", uri("*"))));
     Path foreign = write("foreign", TestAuthority.named("theirs").issue(uri("*")));
@@ -147,7 +150,9 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("A wildcard certificate for another group is refused in both directions")
+  @DisplayName(
+      "A wildcard certificate for another group is rejected both as a client and as a server"
+          + " certificate")
   void wildcardOfAnotherGroupIsRefused() throws Exception {
     TlsMember a = keep(TlsMember.with("a", tls("shared", uri("*"))));
     SocketTls foreign = tls("foreign", "election://other/*");
@@ -167,8 +172,8 @@ class TlsTest {
 
   @Test
   @DisplayName(
-      "With TLS, an operator is authenticated as an operator, and refuses a member other than the"
-          + " one that it addressed")
+      "With TLS, an operator's certificate grants the operator role, and the operator rejects a"
+          + " server that is the wrong member")
   void operatorProvesItsRole() throws Exception {
     TlsMember a = serve("a");
     SocketTls operator = tls("operator", CertificateNames.operatorUri(Node.GROUP));
@@ -186,7 +191,8 @@ class TlsTest {
   }
 
   @Test
-  @DisplayName("An operator tries again if its first TLS handshake is cut off for being too slow")
+  @DisplayName(
+      "An operator's client retries if its first TLS handshake is aborted for being too slow")
   void operatorRetriesAHandshakeThatWasCutOff() throws Exception {
     TlsMember a = serve("a");
     SocketTls operator = tls("operator", CertificateNames.operatorUri(Node.GROUP));
@@ -333,8 +339,8 @@ class TlsTest {
 
   @Test
   @DisplayName(
-      "A member does not start with an expired certificate, whereas an operator with one can"
-          + " connect and is then refused")
+      "An expired certificate prevents a member from starting, whereas an operator's expired"
+          + " certificate is rejected by the member")
   void memberDoesNotStartWithAnExpiredCertificate() throws Exception {
     Validity past = new Validity(-7_200, -3_600);
     SocketTls old = TlsMember.tls(write("a", authority.issue(past, uri("a"))), trusted);

@@ -33,7 +33,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The transport on a virtual network")
+@DisplayName("The transport on a simulated network")
 class VirtualTimeTest {
 
   private static final Member A = Member.of("a", "127.0.0.1:1");
@@ -109,8 +109,8 @@ class VirtualTimeTest {
 
   @Test
   @DisplayName(
-      "On a virtual network, heartbeats are repeated despite partial reads and writes, and the same"
-          + " seed gives the same run")
+      "On a simulated network with partial reads and writes, the transport resends heartbeats"
+          + " identically for the same seed")
   void isDeterministic() throws IOException {
     for (long seed = 0; seed < 10; seed++) {
       assertEquals(runThreeGroups(seed), runThreeGroups(seed));
@@ -119,7 +119,8 @@ class VirtualTimeTest {
 
   @Test
   @DisplayName(
-      "The transport retries within milliseconds if a lost peer also resets the next connection")
+      "After losing a connection, the transport retries within milliseconds if the peer also"
+          + " resets the next connection")
   void retriesFastAfterLoss() throws IOException {
     VirtualNetwork network = new VirtualNetwork(1);
     serve(SocketProvider.on(network), Node.GROUP, B);
@@ -138,8 +139,8 @@ class VirtualTimeTest {
 
   @Test
   @DisplayName(
-      "The transport keeps getting some replies in time over a link that is too slow for all"
-          + " requests")
+      "On a link that is too slow for all requests, some calls continue to succeed within their"
+          + " timeout")
   void dropsRequestsThatHaveTimedOut() throws IOException {
     VirtualNetwork network = new VirtualNetwork(1);
     serve(SocketProvider.on(network), Node.GROUP, B);
@@ -168,8 +169,8 @@ class VirtualTimeTest {
 
   @Test
   @DisplayName(
-      "The transport rejects a hello that is incomplete at the handshake timeout, even if its bytes"
-          + " keep arriving")
+      "The transport rejects a hello frame that is incomplete at the handshake timeout, even if"
+          + " its bytes keep arriving")
   void rejectsASlowHello() throws IOException {
     VirtualNetwork network = new VirtualNetwork(1);
     SocketProvider called =
@@ -191,8 +192,8 @@ class VirtualTimeTest {
   /** Design, section 6 rule 7, Proof of death. */
   @Test
   @DisplayName(
-      "If a peer's port closes just after its connections, the transport reports the refusal before"
-          + " any other evidence")
+      "If a peer's port closes just after its connections, the transport reports the peer as dead"
+          + " before it reports a suspicion")
   void waitsForThePortToClose() throws IOException {
     VirtualNetwork network = new VirtualNetwork(1);
     Transport dying = serve(SocketProvider.on(network), Node.GROUP, B);

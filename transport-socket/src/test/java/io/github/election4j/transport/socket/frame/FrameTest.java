@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A frame")
+@DisplayName("The encoding of frames")
 class FrameTest {
 
   /** Reads it as it comes in one part, and byte by byte. */

@@ -14,7 +14,7 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A hello")
+@DisplayName("The hello frame of the handshake")
 class HelloTest {
 
   private static final Hello HELLO = new Hello("group", "a", 5);
@@ -24,7 +24,7 @@ class HelloTest {
   }
 
   @Test
-  @DisplayName("A hello is encoded in its fixed byte layout")
+  @DisplayName("A hello frame is encoded in its fixed byte layout")
   void layoutIsStable() {
     assertEquals(
         "45344a53" + "0001" + "0005" + "67726f7570" + "0001" + "61" + "0000000000000005",
@@ -33,8 +33,8 @@ class HelloTest {
 
   @Test
   @DisplayName(
-      "A hello is refused if it is truncated, has trailing bytes, or has an invalid name or"
-          + " incarnation")
+      "A hello frame is rejected if it is truncated, has trailing bytes, or contains an invalid"
+          + " name or incarnation number")
   void rejectsMalformedBodies() {
     byte[] body = HELLO.toFrame(0).body();
     for (int length = 0; length < body.length; length++) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("An address")
+@DisplayName("The parsing and resolution of addresses")
 class AddressTest {
 
   private static List<InetSocketAddress> resolve(String text) throws Exception {
@@ -40,7 +40,7 @@ class AddressTest {
         "[2001:db8::10.0.0.1]:7400",
         "[fe80::1%eth0]:7400"
       })
-  @DisplayName("A valid HOST:PORT address is accepted, and toString returns it as it was written")
+  @DisplayName("A valid HOST:PORT address is accepted, and toString() returns it as it was written")
   void acceptsHostAndPort(String text) {
     assertEquals(Optional.empty(), Address.validate(text));
     assertEquals(text, Address.parse(text).toString());

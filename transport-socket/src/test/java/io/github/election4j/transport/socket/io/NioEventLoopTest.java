@@ -95,8 +95,8 @@ class NioEventLoopTest {
 
   @Test
   @DisplayName(
-      "The event loop serves a member promptly among many busy strangers, and starves none of the"
-          + " strangers")
+      "The event loop serves a member promptly among many busy low-priority connections, without"
+          + " starving any of them")
   void lowPriorityChannelsStarveNobody() throws Exception {
     loop = new NioEventLoop("loop", Thread.ofPlatform().factory());
     AtomicLong all = new AtomicLong();

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Timers")
+@DisplayName("The timers of the event loop")
 class TimerQueueTest {
 
   /** Near the end of the clock's numbers, so that all that is compared wraps around. */

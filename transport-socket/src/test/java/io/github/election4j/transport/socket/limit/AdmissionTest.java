@@ -103,8 +103,8 @@ class AdmissionTest {
 
   @Test
   @DisplayName(
-      "Connections are limited in total, for all strangers together, and for the strangers of each"
-          + " host")
+      "The transport limits the total number of connections, and the unauthenticated connections"
+          + " both overall and per host")
   void boundsStrangersInTotalAndPerHost() throws Exception {
     Admission admission = few(4, 2, 2, 4);
     Connection first = join(admission, "", false);
@@ -123,8 +123,8 @@ class AdmissionTest {
 
   @Test
   @DisplayName(
-      "At a member's connection limit, a new connection does not displace a connection from the"
-          + " same host that is in use")
+      "If a member has reached its connection limit, its new connection does not evict an active"
+          + " connection from the same host")
   void doesNotEvictAConnectionInUse() throws Exception {
     Admission admission = few(8, 1, 1, 2);
     assertTrue(join(admission, "b", true).isOpen());
@@ -134,7 +134,7 @@ class AdmissionTest {
 
   @Test
   @DisplayName(
-      "If the connection limit is reached, a member's new connection displaces one from the member"
+      "At the total connection limit, a member's new connection evicts a connection of the member"
           + " with the most connections")
   void evictsFromTheMemberWithTheMost() throws Exception {
     Admission admission = few(4, 1, 1, 4);

@@ -31,7 +31,7 @@ class LimitsTest {
 
   @ParameterizedTest(name = "{0} MB")
   @ValueSource(ints = {32, 64, 256, 4_096})
-  @DisplayName("The transport's limits let all connections together use less than half of the heap")
+  @DisplayName("The transport's default limits keep total connection memory below half of the heap")
   void defaultsUseLessThanHalfOfTheHeap(int megabytes) {
     long heap = (long) megabytes << 20;
     Limits limits = Limits.forHeap(heap);
@@ -58,7 +58,9 @@ class LimitsTest {
   }
 
   @Test
-  @DisplayName("The threat model lists every limit of the transport under the name of its counter")
+  @DisplayName(
+      "The threat model document lists every limit of the transport under the name of the limit's"
+          + " counter")
   void everyLimitIsDocumented() throws Exception {
     String page = Files.readString(Path.of("..", "module-info-docs", "internals/attacks.md"));
     for (Limit limit : Limit.values()) {
@@ -88,8 +90,8 @@ class LimitsTest {
 
   @Test
   @DisplayName(
-      "Connections for a missing group cause a warning only after the time allowed for a slow"
-          + " start")
+      "Connections for a group that this process does not run cause a warning only after two"
+          + " minutes, to allow for a slow start")
   void missingGroup() {
     AtomicLong nanos = new AtomicLong();
     LineLogger logger = new LineLogger(new ArrayList<>());

@@ -39,8 +39,8 @@ class QuotaTest {
 
   @Test
   @DisplayName(
-      "Requests in progress are limited for each connection, for all strangers together, and in"
-          + " total")
+      "Concurrent requests are limited per connection, for all unauthenticated clients together,"
+          + " and in total")
   void boundsRequestsAtEachLevel() {
     Quota.Share operator = share(requests, PeerKind.OPERATOR);
     assertEquals(Optional.empty(), operator.tryAcquire(1));
@@ -58,8 +58,8 @@ class QuotaTest {
 
   @Test
   @DisplayName(
-      "Strangers can hold at most half of the byte quota, so that the other half remains for"
-          + " members")
+      "Unauthenticated clients can use at most half of the transport's memory quota, so that the"
+          + " other half remains for members")
   void reservesHalfOfTheBytesForMembers() {
     Quota.Share stranger = share(bytes, PeerKind.UNKNOWN_MEMBER);
     assertEquals(Optional.empty(), stranger.tryAcquire(40_000));
@@ -79,8 +79,8 @@ class QuotaTest {
 
   @Test
   @DisplayName(
-      "Each member's connection has a reserve of bytes, even if other members have exhausted the"
-          + " quota")
+      "Each member's connection can use a reserved amount of memory, even if other members have"
+          + " exhausted the shared quota")
   void eachMemberHasAReserve() {
     assertEquals(Optional.empty(), share(bytes, PeerKind.MEMBER).tryAcquire(80_000));
     Quota.Share greedy = share(bytes, PeerKind.MEMBER);
@@ -93,8 +93,8 @@ class QuotaTest {
 
   @Test
   @DisplayName(
-      "The buffer of a partial frame counts against the byte quota until the frame is complete or"
-          + " dropped")
+      "The buffer of a partial frame counts against the memory quota until the frame is complete"
+          + " or dropped")
   void chargesAndReleasesPartialFrames() throws Exception {
     FrameReader reader = new FrameReader(bytes.newShare(), Clock.SYSTEM);
     reader.setMaxBodyBytes(1 << 20);

@@ -73,8 +73,8 @@ class LogTest {
 
   @Test
   @DisplayName(
-      "In the transport's log, a flood of DEBUG lines displaces no warning, and dropped DEBUG lines"
-          + " are not reported")
+      "In the transport's log, a flood of DEBUG lines does not displace warnings, and dropped"
+          + " DEBUG lines are not reported")
   void debugLinesDoNotDisplaceWarnings() throws Exception {
     Log log = new Log(new BlockedLogger(), Log.oneThread(platform));
     for (int line = 0; line < 1_000; line++) {
@@ -90,7 +90,8 @@ class LogTest {
 
   @Test
   @DisplayName(
-      "The transport's log passes few DEBUG lines to its thread if the DEBUG level is disabled")
+      "If the DEBUG level is disabled, the transport's log discards most DEBUG lines without"
+          + " waking its logging thread")
   void disabledDebugLinesDoNotWakeTheThread() {
     AtomicInteger handedOver = new AtomicInteger();
     least = Logger.Level.INFO;
@@ -139,7 +140,8 @@ class LogTest {
 
   @Test
   @DisplayName(
-      "The transport's log replaces line breaks and control characters in text from a stranger")
+      "The transport's log replaces line breaks and control characters in text received from an"
+          + " untrusted client")
   void sanitizesForeignText() throws Exception {
     pipe.countDown();
     Log log = new Log(new BlockedLogger(), Log.oneThread(platform));

@@ -25,13 +25,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The search for the leader of replicas")
+@DisplayName("The search for the leader among the addresses of a replica list")
 class LeaderSearchTest {
 
   @Test
   @DisplayName(
-      "The search for the leader contacts a replica that only a later lookup returns, and ends when"
-          + " it is interrupted")
+      "The search for the leader retries a failed lookup of the replica list, and stops when it"
+          + " is interrupted")
   void looksUpAgain() throws Exception {
     try (ServerSocket replica =
         new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {

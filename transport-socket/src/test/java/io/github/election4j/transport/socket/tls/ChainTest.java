@@ -49,8 +49,8 @@ class ChainTest {
 
   @Test
   @DisplayName(
-      "A certificate chain expires with its earliest certificate, and the warning identifies that"
-          + " certificate")
+      "A certificate chain expires when the first of its certificates expires, and the warning"
+          + " identifies that certificate")
   void endsWithItsEarliestCertificate() throws Exception {
     X509Certificate intermediate = endingIn(5).certificate();
     Keys keys = keys(endingIn(90), intermediate, check);
@@ -86,7 +86,9 @@ class ChainTest {
   }
 
   @Test
-  @DisplayName("The expiry of a certificate chain ignores a certificate whose dates no peer checks")
+  @DisplayName(
+      "The expiry time of a certificate chain ignores certificates whose validity period the"
+          + " peers do not check")
   void ignoresUncheckedDates() throws Exception {
     Issued own = endingIn(90);
     X509Certificate expired = endingIn(-1).certificate();

@@ -103,8 +103,8 @@ class KeyPairFileTest {
 
   @Test
   @DisplayName(
-      "A binary certificate, key or key store is refused as a PEM file, and the message gives the"
-          + " remedy for each kind")
+      "A binary certificate, key or key store is rejected as a PEM file, with a message that"
+          + " explains how to fix each case")
   void explainsHowToConvertBinaryFiles() throws Exception {
     Path file = folder.resolve("binary");
     Files.write(file, issued.certificate().getEncoded());
@@ -188,8 +188,8 @@ class KeyPairFileTest {
 
   @Test
   @DisplayName(
-      "A pinned fingerprint is accepted with or without colons and in either case, and a short"
-          + " fingerprint is rejected")
+      "A pinned fingerprint is accepted with or without colons and in upper or lower case, but is"
+          + " rejected if it is too short")
   void parsesFingerprintsAsToolsPrintThem() {
     String own = PeerCheck.fingerprint(issued.certificate());
     assertEquals(own, PeerCheck.pin(own));
