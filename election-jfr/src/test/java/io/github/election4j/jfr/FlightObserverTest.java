@@ -177,7 +177,8 @@ class FlightObserverTest {
   }
 
   @Test
-  @DisplayName("Each observation is recorded as a JFR event with the observation's values")
+  @DisplayName(
+      "FlightObserver records each observation of a member as a JFR event with the same values")
   void eachObservation() throws Throwable {
     List<RecordedEvent> events = record(this::observeAll);
     assertEquals(EVENTS, events.stream().map(FlightObserverTest::words).toList());
@@ -189,7 +190,8 @@ class FlightObserverTest {
 
   @Test
   @DisplayName(
-      "A JFR event gives the full duration of a leadership that began before the recording")
+      "The JFR event of a leadership contains its full duration, even if the leadership began"
+          + " before the recording")
   void begunBefore() throws Throwable {
     observer.observe(Instant.EPOCH, new Happened(new ElectionEvent.LeadershipGained(2)));
     Instant next = Instant.EPOCH.plus(Duration.ofDays(1));
@@ -252,7 +254,7 @@ class FlightObserverTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "With election-jfr on the path, a cluster is recorded, and the documented JFR commands work")
+      "Adding election-jfr records a cluster's events, and the documented jfr commands print them")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
   void cluster() throws Throwable {
     AtomicReference<Leader> former = new AtomicReference<>();

@@ -20,8 +20,8 @@ class ManyObserversTest {
 
   @Test
   @DisplayName(
-      "A JFR recording of many elections adds no thread for each election, and contains the"
-          + " leadership of each")
+      "A JFR recording captures the leadership of each of many elections without starting a"
+          + " thread per election")
   void threads() {
     Set<String> led = ConcurrentHashMap.newKeySet();
     try (RecordingStream recording = new RecordingStream()) {

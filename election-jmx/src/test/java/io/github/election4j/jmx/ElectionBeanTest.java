@@ -126,8 +126,8 @@ class ElectionBeanTest {
 
   @Test
   @DisplayName(
-      "The MXBean's resign operation hands over, and the MXBeans send notifications for the loss"
-          + " and the gain")
+      "The MXBean operation resign() transfers the leadership, and the old and the new leader"
+          + " each emit a JMX notification")
   void orders() throws Exception {
     Leader first = cluster.awaitLeader(BOUND);
     for (ObjectName name : names()) {
@@ -175,8 +175,8 @@ class ElectionBeanTest {
 
   @Test
   @DisplayName(
-      "A refused MXBean operation throws an IllegalStateException with the reason, which every JMX"
-          + " console can load")
+      "A refused MXBean operation throws a plain IllegalStateException whose message states the"
+          + " reason")
   void refused() throws Exception {
     String leader = cluster.awaitLeader(BOUND).id();
     String follower = leader.equals("n1") ? "n2" : "n1";

@@ -60,7 +60,7 @@ class ManyBeansTest {
 
   @Test
   @DisplayName(
-      "Blocking JMX listeners stop neither an election nor the notifications of another MXBean")
+      "JMX listeners that block do not stall an election or the notifications of other MXBeans")
   void blockedListeners() throws JMException {
     int count = 12;
     AtomicInteger blocked = new AtomicInteger();

@@ -86,7 +86,9 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("The pod source reads its own pod's name and UID from the token, without a request")
+  @DisplayName(
+      "The Kubernetes pod source reads its own pod's name and UID from the service account token,"
+          + " without an API request")
   void ownPod() throws IOException {
     assertEquals(new OwnPod("uid-report-a", "report-a"), source.ownPod());
     assertEquals(List.of(), server.requests());
@@ -94,7 +96,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "The pod source sends its request without a resourceVersion, so that the read is consistent")
+      "The Kubernetes pod source omits resourceVersion from its request, so that the API server"
+          + " performs a consistent read")
   void request() throws IOException {
     server.reply(200, ONE_POD);
 
@@ -116,8 +119,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "The pod source reads all pages of a list, including an empty page, with each kind of HTTP"
-          + " body framing")
+      "The Kubernetes pod source reads all pages of a pod list, including an empty page, with"
+          + " each kind of HTTP body framing")
   void pages() throws IOException {
     server.reply(200, page("a+b=", pod("report-a", "10.0.0.1")));
     server.reply(out -> out.write(Samples.chunked(page("c"), 7).getBytes(UTF_8)));
@@ -135,8 +138,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "A pod lookup fails if the list expires between pages, and does not use the server's token"
-          + " for an inconsistent continuation")
+      "A pod lookup fails, instead of continuing with inconsistent data, if the pod list expires"
+          + " between two pages")
   void expired() {
     server.reply(200, page("next", pod("report-a", "10.0.0.1")));
     server.reply(410, "{\"kind\":\"Status\",\"metadata\":{\"continue\":\"inconsistent\"}}");
@@ -146,7 +149,7 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("A pod lookup fails if the connection ends in the middle of the response body")
+  @DisplayName("A pod lookup fails if the connection is closed in the middle of the response body")
   void truncated() {
     server.reply(
         out -> {
@@ -158,8 +161,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "The pod source sends the new token after a rotation, without the line ending of the token"
-          + " file")
+      "After the service account token is rotated, the pod source sends the new token without the"
+          + " file's trailing newline")
   void tokenRotates() throws IOException {
     server.reply(200, ONE_POD);
     server.reply(200, ONE_POD);
@@ -173,7 +176,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "The pod source refuses a token that belongs to a different pod than the first token did")
+      "The Kubernetes pod source rejects a rotated service account token that belongs to a"
+          + " different pod")
   void tokenOfAnotherPod() throws IOException {
     OwnPod own = source.ownPod();
     write("token", token(CLAIMS.replace("uid-report-a", "other"), SIGNATURE));
@@ -184,8 +188,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "The pod source reports a missing, unbound or malformed token, and recovers when the token is"
-          + " valid")
+      "The pod source reports a service account token that is missing, malformed or not bound to"
+          + " a pod, and recovers once it is valid")
   void badTokens() throws IOException {
     Files.delete(directory.resolve("token"));
     assertFails("automountServiceAccountToken: true", source::ownPod);
@@ -212,7 +216,7 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("The pod source reports a token file that cannot be read")
+  @DisplayName("The Kubernetes pod source reports an unreadable service account token file")
   void unreadable() throws IOException {
     Files.delete(directory.resolve("token"));
     Files.createDirectory(directory.resolve("token"));
@@ -237,8 +241,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "Outside a pod, the pod source reports that it is not in a pod, rather than that the token is"
-          + " missing")
+      "Outside a pod, the Kubernetes pod source reports that it is not running in a pod, rather"
+          + " than that the token is missing")
   void outside() throws IOException {
     Files.delete(directory.resolve("token"));
     assertFails("outside of a pod", sourceWith(Map.of())::ownPod);
@@ -246,7 +250,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "The pod source trusts only the authorities in ca.crt, and picks up changes to that file")
+      "The Kubernetes pod source trusts only the certificate authorities in ca.crt, and reloads"
+          + " that file when it changes")
   void authorityRotates() throws Exception {
     ClusterAuthority next = new ClusterAuthority("next");
     server.present(next.issue(LOOPBACK));
@@ -263,7 +268,7 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("The service account reuses its SSLContext until ca.crt changes")
+  @DisplayName("The SSLContext for the Kubernetes API server is reused until ca.crt changes")
   void keepsContext() throws Exception {
     ServiceAccount account = new ServiceAccount(directory.toString());
     SSLContext first = account.tls();
@@ -281,7 +286,9 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("The pod source sends no token to a server whose certificate is for another address")
+  @DisplayName(
+      "The Kubernetes pod source does not send its token to a server whose certificate was issued"
+          + " for another address")
   void otherAddress() throws Exception {
     server.present(authority.issue("127.0.0.2"));
     String message = assertFails("is not trusted", this::list);
@@ -291,7 +298,7 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "After any failure of the TLS handshake, the pod source's message gives the remedies for"
+      "If the TLS handshake with the API server fails, the error message explains how to fix"
           + " certificate problems")
   void handshakeFails() throws Exception {
     try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getAllByName(LOOPBACK)[0])) {
@@ -336,8 +343,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "After status 403, the pod source's message gives the kubectl commands that create the Role"
-          + " and its binding")
+      "If the API server returns 403, the error message contains the kubectl commands that create"
+          + " the Role and RoleBinding")
   void forbidden() {
     server.reply(403, status("pods is forbidden"));
     assertEquals(
@@ -350,7 +357,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "A pod lookup throws AccessDeniedException if the token is rejected, even on a later page")
+      "A pod lookup throws AccessDeniedException if the API server rejects the token, even on a"
+          + " later page of the list")
   void unauthorized() {
     server.reply(200, page("next"));
     server.reply(401, status("Unauthorized"));
@@ -361,8 +369,8 @@ class KubernetesPodSourceTest {
   @ParameterizedTest
   @CsvSource({"401, token", "404, instead of 200", "302, instead of 200", "500, etcd", "429, many"})
   @DisplayName(
-      "A pod lookup fails with the same message each time for the same HTTP status, and follows no"
-          + " redirect")
+      "Pod lookups that fail with the same HTTP status have the same error message, and do not"
+          + " follow redirects")
   void statuses(int status, String expected) {
     server.reply(status, status("at 10:00"), "Location: /elsewhere");
     server.reply(status, status("at 10:01"), "Location: /elsewhere");
@@ -385,8 +393,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "The pod source's error messages never contain the token, in whichever part of a response the"
-          + " server echoes it")
+      "The pod source's error messages never contain the service account token, even if the"
+          + " server echoes it in its response")
   void echo() {
     for (String echo : List.of(TOKEN, SIGNATURE, "x".repeat(280) + SIGNATURE)) {
       server.reply(400, status(echo));
@@ -407,8 +415,8 @@ class KubernetesPodSourceTest {
   @ParameterizedTest
   @CsvSource({"429, 3, 3", "503, 1, 1", "504, 2, 2", "429, 999999999999999999, 60"})
   @DisplayName(
-      "The pod source sends no request until Retry-After has passed, and lookups fail with the same"
-          + " message meanwhile")
+      "After a response with Retry-After, pod lookups fail without contacting the API server"
+          + " until the delay has elapsed")
   void retryAfter(int status, String header, int seconds) throws IOException {
     server.reply(status, status("later"), "Retry-After: " + header);
     server.reply(200, ONE_POD);
@@ -423,7 +431,8 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("A pod lookup has one deadline for all pages together")
+  @DisplayName(
+      "The timeout of a pod lookup applies to all pages of the list together, not to each page")
   void deadline() {
     for (int i = 0; i < 3; i++) {
       server.reply(
@@ -438,8 +447,7 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "The pod source doubles its timeout after each slow reply, up to 60 s, and does not report a"
-          + " network problem")
+      "The Kubernetes pod source doubles its timeout after each lookup that times out, up to 60 s")
   void deadlineGrows() {
     for (int seconds : List.of(4, 8, 16, 32, 60, 60)) {
       assertDeadline(seconds);
@@ -460,7 +468,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "The pod source leaves its timeout unchanged after a failure other than a slow reply")
+      "The Kubernetes pod source does not change its timeout if a lookup fails for a reason other"
+          + " than a slow reply")
   void deadlineStays() {
     assertDeadline(4);
     server.reply(500, status("etcd"));
@@ -495,7 +504,7 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "A pod lookup ends when its virtual thread is interrupted, and the next lookup gets a longer"
+      "Interrupting its virtual thread aborts a pod lookup, and the next lookup uses a longer"
           + " timeout")
   void interrupted() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);

@@ -70,8 +70,8 @@ class ParsersTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "The HTTP and JSON parsers either read or refuse a damaged response, page or token, and throw"
-          + " no unexpected exception")
+      "The HTTP and JSON parsers never throw an unexpected exception for a randomly corrupted"
+          + " response, pod list or token")
   void mutations() {
     List<String> samples =
         Stream.concat(responses().stream(), Stream.of(PAGE, Samples.CLAIMS)).toList();

@@ -56,8 +56,8 @@ class PodListTest {
 
   @Test
   @DisplayName(
-      "A pod list includes a pod only when all its containers have been created, not counting init"
-          + " and ephemeral containers")
+      "A pod list includes a pod only when all its containers, except init and ephemeral"
+          + " containers, have been created")
   void allContainers() throws IOException {
     String two = POD.replace("\"containers\":[", "\"containers\":[{\"name\":\"proxy\"},");
     assertEquals(List.of(), addresses(two));
@@ -97,13 +97,15 @@ class PodListTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"localhost", "cafe", "1.2.3", "1.2.3.256", "01.2.3.4", ":::", "::1%lo", "[::1]"})
-  @DisplayName("A whole pod list is refused if a pod's address is not an IP literal")
+  @DisplayName("The entire pod list is rejected if the address of any pod is not an IP literal")
   void malformedAddress(String ip) {
     assertThrows(ProtocolException.class, () -> addresses(POD, pod("b", ip)));
   }
 
   @Test
-  @DisplayName("A whole pod list is refused if a name or a UID is empty, malformed or too long")
+  @DisplayName(
+      "The entire pod list is rejected if the name or UID of any pod is empty, malformed or too"
+          + " long")
   void malformedNames() {
     for (String value : List.of("\"a\"", "\"uid-a\"", "\"node-1\"", "\"app\"")) {
       for (String bad : List.of("", "a\\nb", "a b", "a".repeat(254))) {

@@ -36,7 +36,7 @@ import org.springframework.scheduling.support.CronExpression;
  * Compares Spring's cron parser inside a {@link Schedule} with a model that knows no parser: it
  * lists the local times of each day, and asks {@code java.time} for their instants.
  */
-@DisplayName("Cron schedules at changes of daylight saving time")
+@DisplayName("Cron schedules at daylight saving transitions")
 class CronAtClockChangeTest {
   private static final Instant FROM = Instant.parse("2027-01-01T00:00:00Z");
   private static final Instant UNTIL = Instant.parse("2029-01-01T00:00:00Z");
@@ -90,8 +90,8 @@ class CronAtClockChangeTest {
   @ParameterizedTest
   @CsvSource({"30, 2", "0, *"})
   @DisplayName(
-      "When the clocks change, a cron schedule runs each time of day once and continues hourly"
-          + " ticks, in all time zones")
+      "Across daylight saving transitions in every time zone, a daily cron schedule fires once a"
+          + " day and an hourly one keeps firing")
   void agreesWithModel(String minutes, String hours) {
     assertAgreesWithModel(minutes, hours);
   }
@@ -112,8 +112,8 @@ class CronAtClockChangeTest {
         "0,15,30,45|*"
       })
   @DisplayName(
-      "When the clocks change, a cron schedule matches the reference model for further times of"
-          + " day and several ticks per hour")
+      "Across daylight saving transitions, various daily and sub-hourly cron schedules fire at"
+          + " the times of a reference model")
   void agreesAtOtherTimes(String minutes, String hours) {
     assertAgreesWithModel(minutes, hours);
   }
@@ -141,7 +141,8 @@ class CronAtClockChangeTest {
 
   @Test
   @DisplayName(
-      "A cron schedule finds a tick at a skipped local time that is several clock changes away")
+      "A cron schedule finds its next run even if that falls into a daylight saving gap a year"
+          + " ahead")
   void farAway() {
     Schedule yearly =
         Schedule.of(CronExpression.parse("0 30 2 26 3 *")::next, ZoneId.of("Europe/Berlin"));
@@ -153,7 +154,8 @@ class CronAtClockChangeTest {
 
   @Test
   @DisplayName(
-      "A clock change does not move the ticks of a schedule function that is not a cron expression")
+      "A daylight saving transition does not shift the times that a custom schedule function"
+          + " returns")
   void otherFunctions() {
     ZoneId zone = ZoneId.of("America/New_York");
     Instant before = Instant.parse("2027-03-13T17:00:00Z");

@@ -92,8 +92,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "A profile's list of three members replaces a single member, or a list of five, in the base"
-          + " file")
+      "The member list of a Spring profile replaces the list in the base properties file, even if"
+          + " that list is longer")
   void profileReplacesTheList() throws IOException {
     for (String base : List.of(alone(), list(5))) {
       try (ConfigurableApplicationContext application = run(base, list(3))) {
@@ -104,8 +104,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "The start fails if one file sets the members both as a string and as a different indexed"
-          + " list")
+      "The application fails to start if one file sets election.members both as a string and as a"
+          + " different indexed list")
   void textBesideAList() {
     assertRefused(alone() + list(3), "the list election.members");
   }
@@ -137,7 +137,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "The starter uses a transport bean, and election.transport selects among several such beans")
+      "The starter uses the application's transport bean, and election.transport selects one if"
+          + " there are several")
   void transportBean() throws IOException {
     Route first = new Route("first", new ArrayList<>());
     Route second = new Route("second", new ArrayList<>());
@@ -154,7 +155,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "The start fails if a property or an environment variable of the election is misspelt")
+      "The application fails to start if the name of an election property or environment variable"
+          + " is misspelt")
   void misspelt() {
     assertRefused(alone() + "election.task-grase=20s", "election.task-grase");
     variables.put("ELECTION_TLS_CRT", "a.pem");
@@ -163,7 +165,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "The starter ignores the environment variables of a Kubernetes service named election")
+      "The starter ignores the environment variables that Kubernetes defines for a Service named"
+          + " 'election'")
   void variablesOfAService() throws IOException {
     variables.put("ELECTION_SERVICE_HOST", "127.0.0.1");
     variables.put("ELECTION_PORT", "tcp://127.0.0.1:7400");
@@ -184,7 +187,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "An environment variable overrides a property that uses another name for the same setting")
+      "An environment variable overrides a property even if the two use different aliases of the"
+          + " setting")
   void variableOverridesAnotherName() throws IOException {
     try (ConfigurableApplicationContext application =
         run(
@@ -198,7 +202,7 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "An application without election settings fails to start, and the advice mentions"
+      "An application without election settings fails to start, and the error suggests"
           + " election.replicas and election.standalone")
   void withoutSettings() {
     variables.clear();
@@ -208,7 +212,9 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("Each standalone application leads when it is ready, and opens no port")
+  @DisplayName(
+      "With election.standalone=true, each application becomes a leader when it is ready, without"
+          + " opening the election port")
   void standalone() throws IOException {
     sources.set(0, JobApplication.Complete.class);
     String file = list(3) + "election.standalone=true";
@@ -245,8 +251,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "Only the value true enables election.standalone: false and an empty value do not, and other"
-          + " values are refused")
+      "election.standalone is disabled by 'false' or an empty value, and an invalid value such as"
+          + " 'maybe' is rejected")
   void notStandalone() throws IOException {
     for (String value : List.of("false", "")) {
       String file = list(3) + "election.standalone=true";
@@ -259,8 +265,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "election.standalone in the base file is refused if a profile or an environment variable"
-          + " configures peers")
+      "election.standalone in the base properties file is rejected if a profile or an environment"
+          + " variable configures peers")
   void forgottenStandalone() {
     assertThrows(RuntimeException.class, () -> run("election.standalone=true", list(3)).close());
     variables.put("ELECTION_REPLICAS", "127.0.0.1:1,127.0.0.1:2");
@@ -269,8 +275,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "On Kubernetes, election.standalone together with a list of peers is refused, unless a"
-          + " test's file sets it")
+      "On Kubernetes, combining election.standalone with a list of peers is rejected, unless a"
+          + " test's properties enable standalone")
   void standaloneOnKubernetes() throws IOException {
     variables.put("KUBERNETES_SERVICE_HOST", "127.0.0.1");
     variables.put("KUBERNETES_SERVICE_PORT", "1");
@@ -290,8 +296,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "With election.enabled=false, a process is healthy, reads no other setting, and neither"
-          + " votes nor leads")
+      "With election.enabled=false, the starter ignores the other settings, and the application"
+          + " is healthy but never leads")
   void disabled() throws IOException {
     variables.put("ELECTION_ENABLED", "false");
     String file = alone() + "election.standalone=true\nelection.group=${UNSET}";
@@ -316,8 +322,8 @@ class ElectionAutoConfigurationTest {
   @ParameterizedTest
   @ValueSource(strings = {"MY_APP", "MYAPP"})
   @DisplayName(
-      "Variables with Spring's environment prefix override other variables and files, and are"
-          + " validated")
+      "Environment variables with the prefix from setEnvironmentPrefix() override unprefixed"
+          + " variables and properties files")
   void environmentPrefix(String prefix) throws IOException {
     change = application -> application.setEnvironmentPrefix("my-app");
     variables.put("ELECTION_ELIGIBLE", "true");
@@ -333,7 +339,7 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("The starter reads settings from a property source that cannot list its keys")
+  @DisplayName("The starter reads settings from a Spring property source that is not enumerable")
   void unlistedSource() throws IOException {
     Map<String, Object> values = new HashMap<>();
     addFirst(unlisted(values));
@@ -354,7 +360,8 @@ class ElectionAutoConfigurationTest {
   /** Spring Boot 3.5 itself cannot start with this source, so no application is started. */
   @Test
   @DisplayName(
-      "In a composite property source, the first source wins, even if it cannot list its keys")
+      "In a CompositePropertySource, the first source takes precedence, even if it is not"
+          + " enumerable")
   void compositeSource() {
     CompositePropertySource composite = new CompositePropertySource("secrets");
     composite.addPropertySource(unlisted(Map.of("election.eligible", "false")));
@@ -400,8 +407,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "The starter neither reads nor resolves keys with a similar prefix, or keys that are"
-          + " overridden")
+      "The starter ignores overridden keys and keys with a similar prefix, even if their"
+          + " placeholders cannot be resolved")
   void foreignKeys() throws IOException {
     variables.put("ELECTION2_MEMBERS", "other");
     variables.put("OTHER_ELECTION_MEMBERS", "other");

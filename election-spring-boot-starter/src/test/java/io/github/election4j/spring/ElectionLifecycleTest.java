@@ -66,7 +66,8 @@ class ElectionLifecycleTest {
   @ParameterizedTest
   @ValueSource(strings = {"standalone", "own bean", "replica", "disk"})
   @DisplayName(
-      "Stopping a context waits for the running job, and after a new start the member leads again")
+      "Stopping a Spring context waits for the running job, and the member leads again after the"
+          + " context is restarted")
   void stopAndStart(String kind) throws Exception {
     JobApplication jobs = new JobApplication(Slow.class);
     if (kind.equals("own bean")) {
@@ -107,8 +108,8 @@ class ElectionLifecycleTest {
 
   @Test
   @DisplayName(
-      "Restarting a context restores the eligibility that the application set, and not the"
-          + " ineligibility after a failed task")
+      "A member stays ineligible across a context restart if the application requested that, but"
+          + " not if a failed task caused it")
   void restoresEligibility() throws IOException {
     try (ConfigurableApplicationContext application =
         new JobApplication(Object.class).run(arguments("replica"))) {
@@ -145,7 +146,7 @@ class ElectionLifecycleTest {
   @ParameterizedTest
   @ValueSource(classes = {Object.class, FollowsReadiness.class})
   @DisplayName(
-      "A leader whose application refuses traffic continues to lead, unless a listener ties"
+      "A leader keeps leading in Spring's state REFUSING_TRAFFIC, unless a listener ties"
           + " eligibility to readiness")
   void readiness(Class<?> bean) {
     try (ConfigurableApplicationContext application = new JobApplication(bean).run()) {
@@ -228,7 +229,8 @@ class ElectionLifecycleTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A training run with spring.context.exit=onRefresh needs no settings, and starts no member")
+      "A Spring training run (spring.context.exit=onRefresh) does not need election settings and"
+          + " does not start a member")
   void trainingRun() throws Exception {
     String output =
         outputOf(0, "-Dspring.context.exit=onRefresh", "-Delection.group=${POD_NAMESPACE}");
@@ -237,7 +239,9 @@ class ElectionLifecycleTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("election.standalone is refused if Spring takes a checkpoint on refresh")
+  @DisplayName(
+      "election.standalone=true is rejected in combination with"
+          + " spring.context.checkpoint=onRefresh")
   void checkpointOnRefresh() throws Exception {
     String output =
         outputOf(1, "-Dspring.context.checkpoint=onRefresh", "-Delection.standalone=true");
@@ -246,7 +250,8 @@ class ElectionLifecycleTest {
 
   /** A JDK without CRaC calls no resource, so the test does. */
   @Test
-  @DisplayName("A standalone member refuses an on-demand checkpoint until the member is closed")
+  @DisplayName(
+      "An on-demand CRaC checkpoint is rejected until the standalone member has been closed")
   void checkpointOnDemand() {
     Election election = new ManualElection("standalone");
     CheckpointGuard guard = CheckpointGuard.protect(election);

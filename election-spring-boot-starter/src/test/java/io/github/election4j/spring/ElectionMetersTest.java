@@ -28,8 +28,8 @@ class ElectionMetersTest {
 
   @Test
   @DisplayName(
-      "The meters of an isolated leader report its lost lease, and those of its successor report"
-          + " an unavailable voter")
+      "After a leader is isolated, its meters report the lost lease, and the new leader's meters"
+          + " report one unavailable voter")
   void losses() throws Exception {
     try (InMemoryCluster cluster = InMemoryCluster.of(3)) {
       List<MeterRegistry> all = cluster.members().stream().map(ElectionMetersTest::bind).toList();
@@ -100,7 +100,7 @@ class ElectionMetersTest {
   }
 
   @Test
-  @DisplayName("A disabled election registers no meters")
+  @DisplayName("A disabled election does not register any meters")
   void disabled() {
     try (ManualElection election = new ManualElection("disabled")) {
       assertEquals(List.of(), bind(election).getMeters());

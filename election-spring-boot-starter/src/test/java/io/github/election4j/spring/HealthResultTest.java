@@ -35,7 +35,7 @@ class HealthResultTest {
 
   @Test
   @DisplayName(
-      "The liveness check reports leader, term and reason, and is down only after the member has"
+      "The liveness check reports the leader and the term, and is DOWN only after the member has"
           + " stopped")
   void liveness() {
     Supplier<HealthResult> liveness = HealthResult.liveness(manual, List::of);
@@ -56,8 +56,8 @@ class HealthResultTest {
 
   @Test
   @DisplayName(
-      "The readiness check of a persistent member is down until the member has first been ready,"
-          + " and while it has no vote")
+      "The readiness check of a persistent member is DOWN until the member first becomes ready,"
+          + " and whenever it cannot vote")
   void readiness() {
     Supplier<HealthResult> readiness = HealthResult.readiness(scripted());
     List<Boolean> answers = new ArrayList<>();

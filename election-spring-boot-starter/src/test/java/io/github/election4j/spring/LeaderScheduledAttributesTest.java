@@ -210,7 +210,8 @@ class LeaderScheduledAttributesTest {
     "--initial=-5, the initial delay is"
   })
   @DisplayName(
-      "An invalid value in @LeaderScheduled fails the start, and the error identifies the method")
+      "An invalid attribute value in @LeaderScheduled prevents startup, and the error identifies"
+          + " the method")
   void invalidValue(String arguments, String cause) {
     assertRefused(new JobApplication(FromProperties.class), cause, arguments.split(";"));
   }
@@ -291,13 +292,14 @@ class LeaderScheduledAttributesTest {
 
   @ParameterizedTest
   @MethodSource("invalidMethods")
-  @DisplayName("@LeaderScheduled on an unsuitable method fails the start, even if the bean is lazy")
+  @DisplayName(
+      "@LeaderScheduled on an unsupported method prevents startup, even if the bean is lazy")
   void invalidMethod(Class<?> jobs, String cause) {
     assertRefused(new JobApplication(jobs, bean -> bean.setLazyInit(true)), cause);
   }
 
   @Test
-  @DisplayName("@LeaderScheduled on a prototype bean fails the start")
+  @DisplayName("@LeaderScheduled on a prototype bean prevents startup")
   void prototype() {
     assertRefused(
         new JobApplication(FromProperties.class, bean -> bean.setScope("prototype")),

@@ -95,8 +95,8 @@ class LeaderScheduledTest {
 
   @Test
   @DisplayName(
-      "A @LeaderScheduled method runs while the application's own Election bean leads, and can"
-          + " always be called directly")
+      "A @LeaderScheduled method runs while an application-defined Election bean leads, and can"
+          + " be called directly at any time")
   void ownElection() throws Exception {
     try (ConfigurableApplicationContext application =
         new JobApplication(Once.class).complete().withElection(manual).run()) {
@@ -146,7 +146,8 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("A @LeaderScheduled method with atLeastOnceWithin repeats an interrupted run")
+  @DisplayName(
+      "With atLeastOnceWithin, an interrupted run of a @LeaderScheduled method is repeated")
   void atLeastOnce() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Report.class).withElection(manual.grant()).run()) {
@@ -174,8 +175,8 @@ class LeaderScheduledTest {
 
   @Test
   @DisplayName(
-      "A @LeaderScheduled method of a scoped bean is one job, and that of a lazy bean declared by"
-          + " an interface starts with the bean")
+      "A @LeaderScheduled method becomes exactly one job, even if its bean is scoped, or is lazy"
+          + " and declared as an interface type")
   void hidden() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Hidden.class)
@@ -229,7 +230,8 @@ class LeaderScheduledTest {
 
   @Test
   @DisplayName(
-      "The start fails if the proxy of a bean cannot forward calls to its @LeaderScheduled method")
+      "The application fails to start if a bean's proxy cannot forward calls to the"
+          + " @LeaderScheduled method")
   void unreachable() {
     LeaderScheduledAttributesTest.assertRefused(
         proxied(OutsideTheInterface.class, false, List.of()), "interface");
@@ -266,7 +268,9 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("A @LeaderScheduled method has meters for each outcome, and for its last success")
+  @DisplayName(
+      "The meters of a @LeaderScheduled method count its runs by outcome, and record the time of"
+          + " its last success")
   void meters() {
     MeterRegistry meters = new SimpleMeterRegistry();
     try (ConfigurableApplicationContext application =
@@ -331,8 +335,8 @@ class LeaderScheduledTest {
 
   @Test
   @DisplayName(
-      "A running @LeaderScheduled method finishes before its bean is destroyed, even with the"
-          + " application's own Election bean")
+      "A running @LeaderScheduled method finishes before its bean is destroyed, even with an"
+          + " application-defined Election bean")
   void finishes() {
     assertFinishes(new JobApplication(Finishing.class).run("--election.task-grace=1m"));
     assertFinishes(new JobApplication(Finishing.class).withElection(manual.grant()).run());
@@ -355,7 +359,7 @@ class LeaderScheduledTest {
 
   @Test
   @DisplayName(
-      "The jobs of a child context end with that context, and the parent's election continues")
+      "Closing a child Spring context stops its jobs, but not the election of the parent context")
   void childContext() {
     try (GenericApplicationContext parent = new GenericApplicationContext()) {
       parent.registerBean(Election.class, manual::grant);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 
-@DisplayName("MethodJobs")
+@DisplayName("MethodJobs: the jobs of one @LeaderScheduled method")
 class MethodJobsTest {
 
   static class Poller {
@@ -29,7 +29,7 @@ class MethodJobsTest {
 
   @Test
   @DisplayName(
-      "A method's job is closed again if another thread stops the jobs while that job is being"
+      "A @LeaderScheduled job is cancelled if another thread stops the jobs while it is being"
           + " registered")
   void changeDuringUpdate() {
     DefaultListableBeanFactory beans = new DefaultListableBeanFactory();

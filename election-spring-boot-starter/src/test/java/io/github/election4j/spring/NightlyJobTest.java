@@ -46,8 +46,8 @@ class NightlyJobTest {
 
   @Test
   @DisplayName(
-      "The job follows a manual clock, and a run that stops for a hand-over is metered as cut"
-          + " short")
+      "A @LeaderScheduled run that stops early for a hand-over is counted with the outcome"
+          + " cut_short, and is then repeated")
   void manualClock() throws Exception {
     MeterRegistry meters = new SimpleMeterRegistry();
     try (ManualElection election = new ManualElection("test", TICK.minusSeconds(60));
@@ -77,8 +77,8 @@ class NightlyJobTest {
 
   @Test
   @DisplayName(
-      "With election.standalone, the job runs no tick from before the start, and is listed with its"
-          + " name and cron")
+      "With election.standalone, a @LeaderScheduled job does not catch up on runs that were due"
+          + " before the application started")
   void standalone() throws Exception {
     Instant start = Instant.now();
     try (ConfigurableApplicationContext application =
@@ -108,7 +108,9 @@ class NightlyJobTest {
   }
 
   @Test
-  @DisplayName("A bean that is destroyed and created again during a run takes over the job")
+  @DisplayName(
+      "If a bean is destroyed and recreated while its @LeaderScheduled job is running, the next"
+          + " run uses the new bean")
   void recreatedDuringRun() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Blocking.class).run("--election.task-grace=0s")) {

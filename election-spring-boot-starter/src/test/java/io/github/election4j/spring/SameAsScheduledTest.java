@@ -135,7 +135,9 @@ class SameAsScheduledTest {
         "two schedulers",
         "configurer"
       })
-  @DisplayName("A job runs inside the same decorators as a @Scheduled method of its application")
+  @DisplayName(
+      "A @LeaderScheduled job runs inside the same TaskDecorators as a @Scheduled method of the"
+          + " same application")
   void sameDecorators(String kind) {
     try (ConfigurableApplicationContext application =
         new JobApplication(Poller.class)
@@ -154,8 +156,8 @@ class SameAsScheduledTest {
 
   @Test
   @DisplayName(
-      "Without @EnableScheduling, a job has the decorator of Boot's scheduler, and its exception"
-          + " counts")
+      "Without @EnableScheduling, a @LeaderScheduled job still uses the TaskDecorator bean, and"
+          + " its exception is recorded")
   void decorators() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Poller.class)
@@ -292,7 +294,9 @@ class SameAsScheduledTest {
   }
 
   @Test
-  @DisplayName("The start fails if a class with a @LeaderScheduled method cannot be inspected")
+  @DisplayName(
+      "The application fails to start if a class with a @LeaderScheduled method cannot be"
+          + " inspected")
   void missingClass() throws Exception {
     ClassLoader lacking =
         new OverridingClassLoader(getClass().getClassLoader()) {
@@ -328,8 +332,8 @@ class SameAsScheduledTest {
 
   @Test
   @DisplayName(
-      "Actuator lists a @LeaderScheduled job with its next and last run, and the job is logged at"
-          + " the start")
+      "Actuator lists each @LeaderScheduled job with its next and last run, and the jobs are"
+          + " logged at startup")
   void listed() {
     List<String> lines = new CopyOnWriteArrayList<>();
     try (ConfigurableApplicationContext application =
