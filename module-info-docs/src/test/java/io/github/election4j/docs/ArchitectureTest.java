@@ -128,8 +128,8 @@ class ArchitectureTest {
 
   @Test
   @DisplayName(
-      "No packages form a dependency cycle, except for the API, its SPI, its settings and its"
-          + " adapter")
+      "The packages have no dependency cycles, except among the API package and its SPI, settings"
+          + " and adapter packages")
   void noPackageCycle() {
     assertAcyclic(
         graph(
@@ -141,8 +141,8 @@ class ArchitectureTest {
 
   @Test
   @DisplayName(
-      "The settings package does not use the SPI, and only Setting and Settings depend on the SPI"
-          + " indirectly")
+      "The settings package does not use the SPI directly, and only the classes Setting and"
+          + " Settings depend on it indirectly")
   void settingsBelowSpi() {
     assertFalse(
         requireNonNull(graph(ArchitectureTest::packageOf).get(API + "internal.settings"))
@@ -168,7 +168,7 @@ class ArchitectureTest {
   @ParameterizedTest
   @ValueSource(strings = {CORE, SOCKET})
   @DisplayName(
-      "No top-level classes of the core or of the socket transport form a dependency cycle")
+      "The top-level classes of the core and of the socket transport have no dependency cycles")
   void noClassCycle(String prefix) {
     Map<String, Set<String>> graph = graph(ArchitectureTest::topLevel);
     // A sealed interface must name its cases, and each case the interface.
@@ -204,8 +204,8 @@ class ArchitectureTest {
 
   @Test
   @DisplayName(
-      "Among the replica classes, only ListRules and ListWording depend on the kind of the replica"
-          + " list")
+      "In the replicas packages, only ListRules and ListWording depend on the source of the"
+          + " replica list")
   void kindOfList() {
     Set<String> users = new TreeSet<>();
     USES.stream()
@@ -262,7 +262,9 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("In election-api, only the three packages of jobs use those packages")
+  @DisplayName(
+      "In election-api, no other package uses the job packages internal.work, internal.schedule"
+          + " and internal.records")
   void jobPackagesAreSeparate() throws IOException {
     Pattern jobs = Pattern.compile("internal[./](work|schedule|records)[./]");
     List<Path> others =

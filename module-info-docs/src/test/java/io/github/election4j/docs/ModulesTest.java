@@ -60,7 +60,7 @@ class ModulesTest {
   }
 
   @Test
-  @DisplayName("The exported API of each module matches its golden file in the directory api")
+  @DisplayName("The exported API of each module matches its golden file in the 'api' directory")
   void api() throws Exception {
     Set<String> written = new TreeSet<>();
     List<URL> places = new ArrayList<>();
@@ -91,8 +91,7 @@ class ModulesTest {
 
   @Test
   @DisplayName(
-      "META-INF/services lists the same providers as each module descriptor, and MissingProvider"
-          + " lists each engine and transport")
+      "The META-INF/services files of each module list the same providers as its module descriptor")
   void services() throws IOException {
     String looked =
         Files.readString(

@@ -59,8 +59,8 @@ class NativeImageTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "Initializing all classes, as a native-image build does, starts no thread and captures no"
-          + " state of the process")
+      "Initializing all classes at build time, as native-image does, neither starts a thread nor"
+          + " captures process-specific state")
   void staticState(@TempDir Path folder) throws Exception {
     List<String> small = staticStateWith(folder, "-Xmx32m", "-XX:ActiveProcessorCount=1");
     List<String> large = staticStateWith(folder, "-Xmx1g", "-XX:ActiveProcessorCount=3");

@@ -122,7 +122,8 @@ class PagesTest {
   }
 
   @Test
-  @DisplayName("Every section and rule of the design that code, scenarios or pages cite exists")
+  @DisplayName(
+      "All references to sections and rules of design.md point to sections and rules that exist")
   void design() throws IOException {
     Set<String> places = new TreeSet<>();
     String section = "";

@@ -107,7 +107,7 @@ class ProtocolPageTest {
 
   @Test
   @DisplayName(
-      "protocol.md lists the correct codes of verdicts, roles and outcomes, and the correct limits")
+      "The verdict, role and outcome codes and the limits in protocol.md match those in the code")
   void numbers() throws Exception {
     String page = Files.readString(PAGE);
     for (Enum<?>[] constants :

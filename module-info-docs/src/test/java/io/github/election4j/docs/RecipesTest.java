@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pages are tried with the tools that their readers use. */
-@DisplayName("The recipes in the manual")
+@DisplayName("The how-to examples in the manual")
 @Tag("thorough")
 @Isolated("its members keep real time")
 class RecipesTest {
@@ -113,7 +113,7 @@ class RecipesTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("The commands of the jlink recipe, run in order, print the documented output")
+  @DisplayName("The manual's jlink commands, run in order, print the documented output")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU grep and strip")
   void jlink() throws Exception {
     Files.createDirectory(folder.resolve("lib"));
@@ -213,8 +213,8 @@ class RecipesTest {
 
   @Test
   @DisplayName(
-      "The nightly script runs its report once a day from 02:00 UTC, and catches up a missed"
-          + " report")
+      "The manual's nightly script runs its report once a day at or after 02:00 UTC, and catches"
+          + " up on a missed report")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU date and setsid")
   void nightlyCatchesUp() throws Exception {
     // Berlin, the time zone of these runs, has no 02:00 on 29 March 2026.
@@ -228,7 +228,8 @@ class RecipesTest {
   }
 
   @Test
-  @DisplayName("After SIGTERM, the nightly script finishes and records its report, and then exits")
+  @DisplayName(
+      "After SIGTERM, the manual's nightly script finishes and records its report, and then exits")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU date and setsid")
   void nightlyFinishes() throws Exception {
     assertEquals(List.of(report("03-28", 1), "finished"), lead(1, "kill -TERM 0", "03-28 02:00"));
@@ -237,7 +238,9 @@ class RecipesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"kill -KILL 0", "exit 3"})
-  @DisplayName("The nightly script of the next leader repeats a report that was killed or failed")
+  @DisplayName(
+      "If a report of the manual's nightly script is killed or fails, the next leader runs the"
+          + " report again")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU date and setsid")
   void nightlyRepeats(String ending) throws Exception {
     assertEquals(List.of(report("03-28", 1), "failed"), lead(1, ending, "03-28 02:00"));
@@ -325,7 +328,8 @@ class RecipesTest {
 
   @Test
   @DisplayName(
-      "The documented steps for enabling TLS keep a leader, except while the leader restarts")
+      "During the documented steps for enabling TLS, the cluster always has a leader, except"
+          + " while the leader restarts")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh and openssl")
   void switchToTls() throws Exception {
     run(Files.readString(EXAMPLES.resolve("tls/certificates.sh")));
@@ -387,8 +391,8 @@ class RecipesTest {
 
   @Test
   @DisplayName(
-      "No manifest in the manual lets a proxy make remote callers appear as loopback callers to a"
-          + " member")
+      "The manual's Kubernetes and Compose manifests prevent a proxy from making remote callers"
+          + " appear to be local")
   void proxies() throws Exception {
     List<String> workloads =
         allManifests().stream().filter(text -> text.contains("\n  template:\n")).toList();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** House rules that a compiler does not know, over all sources: tests and tools too. */
-@DisplayName("The house rules for source files")
+@DisplayName("The coding conventions for source files")
 class TidyTest {
 
   private static final String HEADER =
@@ -69,7 +69,7 @@ class TidyTest {
           .collect(Collectors.toSet());
 
   @Test
-  @DisplayName("All Java sources follow the house rules of CONTRIBUTING.md")
+  @DisplayName("All Java sources follow the coding conventions in CONTRIBUTING.md")
   void houseRules() throws IOException {
     List<Path> files = Project.files(".java");
     assertTrue(files.size() > 300, "sources: " + files.size());

@@ -45,8 +45,8 @@ class ObserversPackagedTest {
 
   @Test
   @DisplayName(
-      "With their jars on the class path, the observers register a member as an MBean and record"
-          + " its JFR events")
+      "With the JMX and JFR jars on the class path, a member is registered as an MBean and emits"
+          + " JFR events")
   void observe(@TempDir Path folder) throws Exception {
     Path program = Files.writeString(folder.resolve("Program.java"), PROGRAM);
     Path recording = folder.resolve("recording.jfr");

@@ -46,8 +46,8 @@ class StagedFilesTest {
 
   @Test
   @DisplayName(
-      "The staged artifacts are exactly those in the BOM, and each has its jar, sources, Javadoc"
-          + " and SBOM")
+      "The artifacts staged for release are exactly those in the BOM, and each has a jar,"
+          + " sources, Javadoc and an SBOM")
   void complete() throws IOException {
     Set<String> managed =
         MANAGED.matcher(pom(BOM)).results().map(named -> named.group(1)).collect(toTreeSet());
@@ -64,7 +64,8 @@ class StagedFilesTest {
 
   @Test
   @DisplayName(
-      "Each staged POM has the metadata that a repository requires, and no build configuration")
+      "Each POM staged for release contains the metadata that a repository requires, but no build"
+          + " configuration")
   void poms() throws IOException {
     for (String artifact : artifacts()) {
       String pom = pom(artifact);
@@ -84,8 +85,8 @@ class StagedFilesTest {
 
   @Test
   @DisplayName(
-      "No staged POM has a transitive third-party dependency, and only the starter has provided"
-          + " dependencies")
+      "The POMs staged for release have no third-party dependencies, except the Spring Boot"
+          + " starter's with scope 'provided'")
   void noDependencies() throws IOException {
     Set<String> expecting = new TreeSet<>();
     for (String artifact : artifacts()) {
@@ -100,7 +101,7 @@ class StagedFilesTest {
   }
 
   @Test
-  @DisplayName("Each staged jar contains the licence and the notice")
+  @DisplayName("Each jar staged for release contains the LICENSE and NOTICE files")
   void licences() throws IOException {
     for (Path jar : files(".jar")) {
       Set<String> entries = new TreeSet<>();
@@ -111,7 +112,7 @@ class StagedFilesTest {
   }
 
   @Test
-  @DisplayName("The manifest of each staged library contains the version")
+  @DisplayName("The manifest of each library staged for release contains the version")
   void versions() throws IOException {
     for (String artifact : artifacts()) {
       if (!artifact.equals(BOM)) {
@@ -126,7 +127,8 @@ class StagedFilesTest {
   }
 
   @Test
-  @DisplayName("The staged command prints its version when it runs on the class path")
+  @DisplayName(
+      "The command-line tool staged for release prints its version when it runs on the class path")
   void commandVersion() throws Exception {
     List<String> jars =
         Stream.of("election-cli", "election-api", "election-core", "election-transport-socket")
@@ -146,8 +148,8 @@ class StagedFilesTest {
 
   @Test
   @DisplayName(
-      "No staged file contains the build directory, the user's home directory or the JDK's"
-          + " directory")
+      "No file staged for release contains the path of the build directory, the user's home"
+          + " directory or the JDK")
   void noMachine() throws IOException {
     List<String> own = new ArrayList<>(List.of(System.getProperty("staged.made.in")));
     own.add(System.getProperty("user.home") + "/");
@@ -168,7 +170,7 @@ class StagedFilesTest {
   }
 
   @Test
-  @DisplayName("No staged POM or JSON file contains a personal email address")
+  @DisplayName("No POM or JSON file staged for release contains a personal email address")
   void nobody() throws IOException {
     for (Path file : Stream.concat(files(".pom").stream(), files(".json").stream()).toList()) {
       List<String> addresses =

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@DisplayName("The TCP relay of the safety judge")
+@DisplayName("The TCP relay that injects network faults in the safety tests")
 @Timeout(60)
 class RelayTest {
 
@@ -57,7 +57,8 @@ class RelayTest {
   }
 
   @Test
-  @DisplayName("The relay holds back the bytes of a stalled direction, and delivers them later")
+  @DisplayName(
+      "The test TCP relay buffers the bytes of a stalled direction, and delivers them later")
   void stall() throws IOException {
     outbound.set(Link.Mode.STALLED, Duration.ZERO);
     client.getOutputStream().write(1);
@@ -69,7 +70,9 @@ class RelayTest {
   }
 
   @Test
-  @DisplayName("A relay that drops traffic forwards neither bytes nor the closing of a connection")
+  @DisplayName(
+      "While the test TCP relay drops traffic, it forwards neither bytes nor the closing of a"
+          + " connection")
   void drop() throws IOException {
     outbound.set(Link.Mode.DROPPING, Duration.ZERO);
     client.getOutputStream().write(1);
@@ -79,7 +82,8 @@ class RelayTest {
   }
 
   @Test
-  @DisplayName("Resetting the relay's connections disconnects both the client and the server")
+  @DisplayName(
+      "Resetting the connections of the test TCP relay disconnects both the client and the server")
   void reset() {
     relay.resetConnections();
     assertEnded(client);

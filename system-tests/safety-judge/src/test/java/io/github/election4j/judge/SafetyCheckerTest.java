@@ -46,7 +46,8 @@ class SafetyCheckerTest {
 
   @Test
   @DisplayName(
-      "The safety checker reports no violation for a sample during which the process was paused")
+      "The safety checker does not report a violation if a process was paused while it sampled"
+          + " its leadership")
   void pausedSample() {
     active(A, 1, 100, 900, 50);
     elected(B, 2, 20, "b", "c");
@@ -56,8 +57,8 @@ class SafetyCheckerTest {
 
   @Test
   @DisplayName(
-      "The safety checker detects overlapping leaders even if the term between them has only a"
-          + " paused sample")
+      "The safety checker detects overlapping leaders of terms 1 and 3, even if the only sample"
+          + " of term 2 spans a pause")
   void overlapAcrossTerm() {
     active(A, 1, 200, 201, 1);
     active(B, 2, 100, 900, 1);
@@ -82,7 +83,8 @@ class SafetyCheckerTest {
 
   @Test
   @DisplayName(
-      "The safety checker accepts that a hand-over ends a lease, but only in the reported terms")
+      "The safety checker accepts that a hand-over ends a lease early, but only for the terms"
+          + " that the hand-over report covers")
   void leaseEndedByHandOver() {
     leaseIntoNextLeadership("b", "c");
     report(A, new Report.HandOver("g", 1, Long.MAX_VALUE));
@@ -125,8 +127,8 @@ class SafetyCheckerTest {
 
   @Test
   @DisplayName(
-      "The safety checker accepts that a restart loses a term that may not have been written, and"
-          + " accepts later votes")
+      "The safety checker accepts that a member restarts with a lower term if the higher term may"
+          + " not have been persisted")
   void unwrittenTermLost() {
     report(A, new Report.RoleChanged("g", 5));
     report(RESTARTED_A, new Report.Started("g", 4));

@@ -16,17 +16,19 @@ import org.junit.jupiter.api.condition.OS;
 
 @Tag("thorough")
 @EnabledOnOs(OS.LINUX)
-@DisplayName("Real processes under seeded faults")
+@DisplayName("Real processes under random faults")
 class SafetyJudgeProcessTest {
 
   @Test
-  @DisplayName("Processes with one election each violate no safety rule under seeded faults")
+  @DisplayName(
+      "Real processes that each run one election violate no safety rule under random faults")
   void oneElection() throws Exception {
     judge(1);
   }
 
   @Test
-  @DisplayName("Processes with 50 elections each violate no safety rule under seeded faults")
+  @DisplayName(
+      "Real processes that each run 50 elections violate no safety rule under random faults")
   void fiftyElections() throws Exception {
     judge(50);
   }

@@ -139,7 +139,9 @@ class LifecycleTest {
 
   @Test
   @Order(3)
-  @DisplayName("Each member is live, and its health endpoint and meters report the leader")
+  @DisplayName(
+      "Each Spring service passes its liveness check, and its health endpoint and meters identify"
+          + " the leader")
   void healthAndMetrics() throws Exception {
     Call run = next(JOB);
     run.succeed();
@@ -159,7 +161,8 @@ class LifecycleTest {
 
   @Test
   @Order(4)
-  @DisplayName("A resignation lets the running job finish, and no other run overlaps it")
+  @DisplayName(
+      "A resigning leader waits for its running job, and the next run starts only afterwards")
   void resignation() throws Exception {
     Call run = next(JOB);
     ServiceProcess leader = services.get(run.member());
@@ -184,7 +187,9 @@ class LifecycleTest {
 
   @Test
   @Order(5)
-  @DisplayName("SIGTERM lets a run of 5 s finish by default, and the next run starts after it")
+  @DisplayName(
+      "By default, a Spring service finishes a 5 s job run after SIGTERM, and the next run starts"
+          + " only afterwards")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void shutdownDuringARun() throws Exception {
     nextRunOn("a").succeed();
@@ -198,7 +203,9 @@ class LifecycleTest {
 
   @Test
   @Order(6)
-  @DisplayName("SIGTERM also lets a run of 5 s finish on a virtual thread of Spring's scheduler")
+  @DisplayName(
+      "A Spring service finishes a 5 s job run after SIGTERM, even if Spring's scheduler uses"
+          + " virtual threads")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void shutdownDuringARunOnAVirtualThread() throws Exception {
     restartStopped();
@@ -266,7 +273,8 @@ class LifecycleTest {
   @Test
   @Order(7)
   @DisplayName(
-      "SIGTERM to the leader during an HTTP request of 15 s delays the job by less than a second")
+      "If the leader receives SIGTERM during a 15 s HTTP request, the next job run is delayed by"
+          + " less than a second")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void shutdown() throws Exception {
     Duration limit = PERIOD.plusSeconds(1);

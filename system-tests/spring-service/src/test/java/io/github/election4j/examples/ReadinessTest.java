@@ -49,7 +49,7 @@ class ReadinessTest {
 
   @Test
   @DisplayName(
-      "The readiness check of a replica is up whether the replica is an observer or a voter")
+      "The readiness check of a replica is UP whether the replica is an observer or a voter")
   void observer() throws Exception {
     String list = twoFreeAddresses();
     start(list, "0");
@@ -65,15 +65,16 @@ class ReadinessTest {
   }
 
   @Test
-  @DisplayName("The readiness check of a replica is down while the replica waits to bootstrap")
+  @DisplayName(
+      "The readiness check of a replica is DOWN while the replica waits to bootstrap the cluster")
   void waiting() throws Exception {
     assertChecks(503, start(twoFreeAddresses(), "10m"));
   }
 
   @Test
   @DisplayName(
-      "The readiness check of a replica is up after the bootstrap wait, even if a listed process"
-          + " never answers")
+      "The readiness check of a replica is UP once the wait for the bootstrap times out, even if"
+          + " a listed replica never answers")
   void stalled() throws Exception {
     ConfigurableApplicationContext service = start(twoFreeAddresses(), "0");
     await(() -> election(service).namedCounters().byName().get("replica-stalled") == 1);

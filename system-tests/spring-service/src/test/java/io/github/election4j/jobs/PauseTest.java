@@ -31,7 +31,7 @@ class PauseTest {
 
   @Test
   @DisplayName(
-      "Pausing a Spring context ends the leader's task, and restarting the context runs the task"
+      "Pausing a Spring context stops the leader's task, and restarting the context runs the task"
           + " again")
   void pauseAndRestart() throws Exception {
     int port = FreePorts.next();

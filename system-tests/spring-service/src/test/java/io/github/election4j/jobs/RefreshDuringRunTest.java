@@ -72,7 +72,9 @@ class RefreshDuringRunTest {
 
   @ParameterizedTest
   @ValueSource(classes = {Scoped.class, Bound.class, Proxied.class})
-  @DisplayName("The refresh does not wait for the job, and the job continues without a failure")
+  @DisplayName(
+      "A job that triggers a Spring configuration refresh during its own run neither blocks nor"
+          + " fails")
   void continues(Class<?> bean) throws InterruptedException {
     try (ConfigurableApplicationContext service =
         new SpringApplicationBuilder(Service.class, Proxies.class, bean)

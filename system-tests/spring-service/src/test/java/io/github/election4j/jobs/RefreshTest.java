@@ -63,7 +63,7 @@ class RefreshTest {
 
   @Test
   @DisplayName(
-      "A job in a @RefreshScope bean runs, follows each refresh of its schedule, and is listed by"
+      "A job in a @RefreshScope bean uses the new schedule after each refresh, and is listed by"
           + " Actuator")
   void refreshes() throws Exception {
     Map<String, Object> values = new ConcurrentHashMap<>(Map.of("title", "one", "delay", "1h"));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jms.core.JmsTemplate;
 
-@DisplayName("The listener recipe with ActiveMQ")
+@DisplayName("The manual's message listener example with ActiveMQ")
 class JmsListenerTest extends ListenerContract {
 
   private final BrokerService broker = new BrokerService();

@@ -30,7 +30,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.KafkaTemplate;
 
-@DisplayName("The listener recipe with Kafka")
+@DisplayName("The manual's message listener example with Kafka")
 class KafkaListenerTest extends ListenerContract {
 
   private static final String BROKER =

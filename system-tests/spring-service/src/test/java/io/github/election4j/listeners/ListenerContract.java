@@ -72,8 +72,8 @@ abstract class ListenerContract {
   @ParameterizedTest
   @ValueSource(strings = {"resign", "close", "stop"})
   @DisplayName(
-      "With the listener recipe, the next leader waits for the current message, and each message"
-          + " is handled once")
+      "In the message listener example, the next leader waits for the message in progress, and"
+          + " each message is handled once")
   void handOver(String cause) throws Exception {
 
     String members =
@@ -121,7 +121,8 @@ abstract class ListenerContract {
 
   @Test
   @DisplayName(
-      "A listener container that is started on a follower leaves its message to the leader")
+      "A message listener container that is started on a follower stops, so that the leader"
+          + " handles the message")
   void startedOnAFollower() throws Exception {
     mayFinish.countDown();
     ConfigurableApplicationContext service = start("election.standalone=true");
@@ -136,7 +137,8 @@ abstract class ListenerContract {
   }
 
   @Test
-  @DisplayName("A message whose listener outlasts the grace period is delivered again")
+  @DisplayName(
+      "A message is redelivered if its listener is still running when the grace period expires")
   void cutShort() throws Exception {
     ConfigurableApplicationContext service =
         start("election.standalone=true", "election.task-grace=200ms");

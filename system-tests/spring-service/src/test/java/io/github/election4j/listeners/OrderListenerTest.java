@@ -13,13 +13,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.SmartLifecycle;
 
-@DisplayName("The listener recipe")
+@DisplayName("The manual's message listener example")
 class OrderListenerTest {
 
   @Test
   @DisplayName(
-      "The listener recipe keeps listening if the member is elected while the listener refuses a"
-          + " message")
+      "The example message listener keeps running if its member becomes the leader while the"
+          + " listener is rejecting a message")
   void electedDuringARefusal() {
     try (ManualElection election = new ManualElection("a")) {
       SmartLifecycle container = new ElectingContainer(election);

@@ -41,7 +41,8 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-@DisplayName("The Prometheus scrape of a stalled replica with TLS and a job")
+@DisplayName(
+    "The Prometheus metrics of a replica that has TLS and a job, and cannot bootstrap its cluster")
 class AlertRulesTest {
 
   private static final Path MANUAL = Path.of(System.getProperty("page")).getParent().getParent();
@@ -124,7 +125,7 @@ class AlertRulesTest {
 
   @Test
   @DisplayName(
-      "The Prometheus scrape reports a stalled replica's state, and the expiry of its certificate")
+      "The Prometheus scrape reports that a replica is stalled, and when its certificate expires")
   void values() {
     assertEquals(1, value("election_replica_stalled"));
     assertEquals(1, value("election_live"));

@@ -55,7 +55,8 @@ class HealthSwitchesTest {
         NO_DEFAULTS + GROUP + "own.include=* | ''"
       })
   @DisplayName(
-      "Spring Boot's health properties enable and disable the indicators election and electionVote")
+      "Spring Boot's health properties enable and disable the health indicators 'election' and"
+          + " 'electionVote'")
   void select(String settings, String expected) {
     try (ConfigurableApplicationContext service = start(settings)) {
       assertEquals(
@@ -68,7 +69,8 @@ class HealthSwitchesTest {
 
   @Test
   @DisplayName(
-      "The start fails if a health group includes an indicator that is explicitly disabled")
+      "The application fails to start if a health group includes an indicator that is explicitly"
+          + " disabled")
   void contradiction() {
     RuntimeException refusal =
         assertThrows(

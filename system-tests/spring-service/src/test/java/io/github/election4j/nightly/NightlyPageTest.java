@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-@DisplayName("The service of the page 'A nightly job'")
+@DisplayName("The example service of the manual page 'A nightly job'")
 @Timeout(120)
 class NightlyPageTest {
   private static final Path PAGE =
@@ -59,8 +59,8 @@ class NightlyPageTest {
 
   @Test
   @DisplayName(
-      "The service runs the report by hand, shows its status, and needs the shutdown time that the"
-          + " page gives")
+      "The example service of the page 'A nightly job' runs its report on request, and shows the"
+          + " job's status as documented")
   void works() throws Exception {
     try (ConfigurableApplicationContext service =
         SpringApplication.run(NightlyService.class, arguments())) {

@@ -20,8 +20,8 @@ class ElectionReadinessTest {
 
   @Test
   @DisplayName(
-      "A replica's readiness check is down until there is a leader, and then stays up even without"
-          + " a leader")
+      "A replica's readiness check is DOWN until the first leader is elected, and then stays UP"
+          + " even without a leader")
   void staysUp() throws IOException {
     Map<String, String> settings = Map.of("replicas", FreePorts.nextAddress());
     try (Election election = Election.builderFrom(settings, "").eligible(false).start()) {

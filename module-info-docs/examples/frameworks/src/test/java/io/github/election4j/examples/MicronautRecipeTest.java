@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 /**
  * Runs one member with Micronaut 4.10, calls the liveness check, and sends SIGTERM during a run.
  */
-@DisplayName("The Micronaut recipe, in a process that Micronaut.run starts")
+@DisplayName("The manual's Micronaut example, started with Micronaut.run()")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
 class MicronautRecipeTest extends RecipeContract {
 
@@ -62,8 +62,8 @@ class MicronautRecipeTest extends RecipeContract {
 
   @Test
   @DisplayName(
-      "A Micronaut application without an HTTP server runs its job, and SIGTERM lets the job"
-          + " finish")
+      "A Micronaut application without an HTTP server runs its job, and waits for the job to"
+          + " finish after SIGTERM")
   void withoutAServer() throws Exception {
     String classPath =
         Stream.of(CLASS_PATH.split(File.pathSeparator))

@@ -93,8 +93,8 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "In a framework recipe, environment variables override the file, the member is live, and"
-          + " SIGTERM lets its job finish")
+      "A framework example with an HTTP server passes its health probes, and finishes its running"
+          + " job after SIGTERM")
   void withAServer() throws Exception {
     // With these values the member would not lead, and its job would be interrupted.
     start("election.members=%s,b=127.0.0.1:%d\nelection.task-grace=1s".formatted(member, httpPort));
@@ -110,8 +110,8 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "In a framework recipe, a replica runs its job once it leads, and by default SIGTERM lets"
-          + " the job finish")
+      "A framework example started as a replica runs its job once it leads, and by default"
+          + " finishes the job after SIGTERM")
   void replicaWithoutTaskGrace() throws Exception {
     String replicas = address + "," + peerAddress;
     variables.clear();
@@ -131,7 +131,8 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "In a framework recipe, a job that a hand-over interrupts leaves no row in the database")
+      "In a framework example, a job that is interrupted by a hand-over does not leave a row in"
+          + " the database")
   void interruptedJob() throws Exception {
     variables.put("ELECTION_TASK_GRACE", "200ms");
     start("");
@@ -156,7 +157,7 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "In a framework recipe, an environment variable replaces the file's list of members, and"
+      "In a framework example, an environment variable replaces the file's list of members, and"
           + " eligible=false is honoured")
   void ineligible() throws Exception {
     start(
@@ -170,8 +171,8 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "If the file sets one member and environment variables list two, a framework recipe never"
-          + " starts a cluster of one")
+      "A framework example never starts a single-member cluster if the file lists one member but"
+          + " environment variables list two")
   void textBelowAList() throws Exception {
     variables.remove("ELECTION_MEMBERS");
     variables.put("ELECTION_MEMBERS_0_", member);
@@ -182,7 +183,7 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "A framework recipe fails to start if one file sets the members both as a string and as a"
+      "A framework example fails to start if one file sets the members both as a string and as a"
           + " different indexed list")
   void textBesideAList() throws Exception {
     variables.remove("ELECTION_MEMBERS");
@@ -194,8 +195,8 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "A framework recipe fails to start with a misspelt key or variable, or with a gap in an"
-          + " indexed list")
+      "A framework example fails to start with a misspelt property or environment variable, or"
+          + " with a gap in an indexed list")
   void refusals() throws Exception {
     variables.remove("ELECTION_MEMBERS");
     variables.put("ELECTION_LEESE", "1s");

@@ -47,8 +47,8 @@ class GatewayTest {
 
   @Test
   @DisplayName(
-      "The gateway forwards requests to the leader, even after a hand-over and after the leader"
-          + " has stopped")
+      "The gateway example forwards HTTP requests to the current leader, even after a hand-over"
+          + " or after the leader has stopped")
   void forwards() throws Exception {
     List<Member> members = members();
     Map<String, URI> services = new HashMap<>();

@@ -59,8 +59,8 @@ class ProcessesTest {
 
   @Test
   @DisplayName(
-      "An example program leads over the HTTP transport module until SIGKILL, and then another"
-          + " member leads")
+      "When an example program that leads over the HTTP transport is killed with SIGKILL, another"
+          + " member takes over")
   void http() throws Exception {
     start(Consumer.class, "examples.http", "localhost:%d", true);
     try (Election voter = voter("http")) {
@@ -72,8 +72,8 @@ class ProcessesTest {
 
   @Test
   @DisplayName(
-      "An example program leads over UDP until SIGTERM, closes its components in order, and then"
-          + " another member leads")
+      "When an example program that leads over UDP receives SIGTERM, it shuts down cleanly and"
+          + " another member takes over")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void udp() throws Exception {
     start(Application.class, "examples.udp", "localhost:%d", true);
@@ -91,8 +91,8 @@ class ProcessesTest {
 
   @Test
   @DisplayName(
-      "An example program on the class path consumes messages as leader over TCP until SIGTERM,"
-          + " and then another member leads")
+      "The consumer example, run on the class path, consumes messages as the leader, and another"
+          + " member takes over after SIGTERM")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void tcp() throws Exception {
     start(Consumer.class, "transport.socket", "localhost:%d", false);
@@ -106,8 +106,8 @@ class ProcessesTest {
   @ParameterizedTest
   @ValueSource(classes = {Consumer.class, Application.class})
   @DisplayName(
-      "An example program exits with status 1 if its member fails because it is a copy of a"
-          + " running member")
+      "An example program exits with status 1 if it is started with a copy of a running member's"
+          + " state directory")
   void failure(Class<?> program) throws Exception {
     chooseAddresses("localhost:%d");
     Path state = folder.resolve("original");

@@ -47,8 +47,8 @@ class ShardsTest {
 
   @Test
   @DisplayName(
-      "The shards example spreads shards over machines, replaces a machine, and adds and retires"
-          + " shards")
+      "The shards example distributes shards across machines while a machine is replaced and"
+          + " shards are added and retired")
   void life() throws IOException {
     List<Member> all = members();
     machines.set(all.subList(0, 3));

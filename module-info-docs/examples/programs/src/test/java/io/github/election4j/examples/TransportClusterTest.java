@@ -207,8 +207,8 @@ class TransportClusterTest {
 
   @Test
   @DisplayName(
-      "Over an example transport, no finished job is repeated while each replica is replaced in"
-          + " turn")
+      "With an example transport, replacing the replicas one by one does not repeat a job that"
+          + " has finished")
   void handOvers() {
     Schedule nightly = nightly();
     AtomicInteger runs = new AtomicInteger();
@@ -229,7 +229,8 @@ class TransportClusterTest {
 
   @Test
   @DisplayName(
-      "Over an example transport, the run of a crashed replica is repeated in a later term")
+      "With an example transport, a job run that was lost in the leader's crash is repeated in a"
+          + " later term")
   void crash() {
     Schedule nightly = nightly();
     List<ScheduledRun> runs = new CopyOnWriteArrayList<>();
@@ -254,7 +255,7 @@ class TransportClusterTest {
 
   @Test
   @DisplayName(
-      "Over an example transport, each of 2,000 jobs runs once, and the job records survive a"
+      "With an example transport, each of 2,000 jobs runs once, and none is repeated after a"
           + " hand-over")
   void manyJobs() throws Exception {
     Schedule nightly = nightly();
@@ -275,7 +276,7 @@ class TransportClusterTest {
 
   @Test
   @DisplayName(
-      "Over an example transport, 20 elections share one address, and closing one election does"
+      "With an example transport, 20 elections share one address, and closing one election does"
           + " not affect the others")
   void manyElections() throws Exception {
     List<List<Election>> groups =
@@ -291,7 +292,8 @@ class TransportClusterTest {
   }
 
   @Test
-  @DisplayName("The commands status, health, members and resign work over an example transport")
+  @DisplayName(
+      "The subcommands 'status', 'health', 'members' and 'resign' work with an example transport")
   void command() throws Exception {
     String leader = awaitLeader(startPersistent("default")).status().memberId();
 

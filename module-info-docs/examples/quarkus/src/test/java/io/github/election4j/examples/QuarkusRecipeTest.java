@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-@DisplayName("The Quarkus recipe, in a process of quarkus-run.jar")
+@DisplayName("The manual's Quarkus example, started from quarkus-run.jar")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
 class QuarkusRecipeTest extends RecipeContract {
 
@@ -43,7 +43,8 @@ class QuarkusRecipeTest extends RecipeContract {
   }
 
   @Test
-  @DisplayName("The Quarkus recipe fails to start if an expression in a setting cannot be expanded")
+  @DisplayName(
+      "The Quarkus example fails to start if an expression in a setting cannot be expanded")
   void unknownExpression() throws Exception {
     start("election.tls-cert=${no.such.key}");
     assertRefused("no.such.key");

@@ -74,8 +74,8 @@ class WorkerTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName(
-      "The PostgreSQL workers record each period once and in term order, although leaders are"
-          + " killed, frozen or resign")
+      "The PostgreSQL example records each reporting period once, even if leaders are killed, are"
+          + " frozen or resign")
   void faults(Kind kind) throws Exception {
     try (Trial trial = new Trial(server, kind, folder)) {
       trial.start();
@@ -101,8 +101,8 @@ class WorkerTest {
 
   @Test
   @DisplayName(
-      "The PostgreSQL workers keep sending the outbox while a long report locks its own row of the"
-          + " fence table")
+      "The PostgreSQL example keeps sending outbox messages while a long report job locks its row"
+          + " in the fencing table")
   void longReport() throws Exception {
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
       trial.start();
@@ -115,7 +115,8 @@ class WorkerTest {
 
   @Test
   @DisplayName(
-      "The PostgreSQL workers continue with another leader if the database locks the leader out")
+      "The PostgreSQL example switches to another leader if the database denies the current"
+          + " leader's login")
   void lockedOut() throws Exception {
     try (Trial trial = new Trial(server, Kind.REPLICAS, folder)) {
       trial.start();
@@ -129,7 +130,7 @@ class WorkerTest {
   }
 
   @Test
-  @DisplayName("The transaction of a PostgreSQL worker is rolled back if its job is interrupted")
+  @DisplayName("The PostgreSQL example rolls back a job's transaction if the job is interrupted")
   void interrupted() throws Exception {
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
       trial.start();
@@ -141,7 +142,8 @@ class WorkerTest {
   }
 
   @Test
-  @DisplayName("Without the fencing check, the PostgreSQL workers record a period twice")
+  @DisplayName(
+      "Without the fencing token check, the PostgreSQL example records a reporting period twice")
   void withoutFence() throws Exception {
     compileWithoutFence();
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
@@ -167,8 +169,8 @@ class WorkerTest {
 
   @Test
   @DisplayName(
-      "The PostgreSQL workers write nothing while the fence has an earlier cluster's higher term,"
-          + " and catch up after its reset")
+      "The PostgreSQL example cannot write while the fencing table holds a higher term, and"
+          + " catches up once the table is reset")
   void createdAgain() throws Exception {
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
       trial.database.execute("UPDATE fence SET term = 1099511627776");
@@ -192,7 +194,8 @@ class WorkerTest {
   }
 
   @Test
-  @DisplayName("A PostgreSQL worker exits with status 1 when its member has failed")
+  @DisplayName(
+      "A worker process of the PostgreSQL example exits with status 1 when its member has failed")
   void failedMember() throws Exception {
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
       trial.start();

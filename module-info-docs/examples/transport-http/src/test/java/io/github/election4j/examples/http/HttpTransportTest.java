@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The build sets the environment variable with the secret. */
-@DisplayName("The HTTP transport meets the ByteTransport contract")
+@DisplayName("The ByteTransport contract, applied to the HTTP example transport")
 class HttpTransportTest extends ByteTransportContract {
 
   @Override
@@ -36,8 +36,8 @@ class HttpTransportTest extends ByteTransportContract {
 
   @Test
   @DisplayName(
-      "The HTTP transport refuses a request without the secret, and does not affect the"
-          + " application's routes")
+      "The HTTP transport rejects a request without the shared secret, and does not affect other"
+          + " routes of the same server")
   void sharedServer() throws Exception {
     HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     server.createContext(

@@ -9,7 +9,7 @@ import io.github.election4j.testkit.ByteTransportContract;
 import io.github.election4j.testkit.FreePorts;
 import org.junit.jupiter.api.DisplayName;
 
-@DisplayName("The UDP transport meets the ByteTransport contract")
+@DisplayName("The ByteTransport contract, applied to the UDP example transport")
 class UdpTransportTest extends ByteTransportContract {
 
   @Override
