@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Tests the completion script for bash, and those for fish and zsh if these shells are installed.
  */
-@DisplayName("Shell completion")
+@DisplayName("Shell completion of the election command")
 class CompletionTest {
 
   private static final List<Subcommand> SUBCOMMANDS = Main.subcommands();
@@ -70,8 +70,8 @@ class CompletionTest {
     "election run --id = --tim, ''",
   })
   @DisplayName(
-      "The bash completion offers subcommands and options, except in the position of an option's"
-          + " value or after --")
+      "Bash completion offers subcommands and options, but not for the value of an option or after"
+          + " the -- separator")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs bash")
   void bash(String words, String completed) throws Exception {
     List<String> command = new ArrayList<>(List.of("bash", "-c", BASH, "bash", script("bash")));

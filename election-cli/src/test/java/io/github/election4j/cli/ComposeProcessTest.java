@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the command lines and variables of the manual's Compose files for replicas. A process with
  * its own loopback address replaces each container, and a hosts file replaces Docker's DNS.
  */
-@DisplayName("The manual's Compose files for replicas")
+@DisplayName("The manual's Docker Compose files for replicas")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh, and several loopback addresses")
 class ComposeProcessTest {
@@ -72,8 +72,8 @@ class ComposeProcessTest {
 
   @Test
   @DisplayName(
-      "With the Compose file for a Java program, three replicas get a bootstrap delay of 2.2 s"
-          + " and elect a leader")
+      "Three replicas that run a Java program as in the manual's Docker Compose file elect a"
+          + " leader, with a bootstrap delay of 2.2 s")
   void program() throws Exception {
     String classPath =
         Stream.of("election-api", "election-core", "transport-socket", "election-cli")
@@ -101,8 +101,8 @@ class ComposeProcessTest {
 
   @Test
   @DisplayName(
-      "With the Compose file for the command, three replicas get a bootstrap delay of 2.2 s and"
-          + " elect a leader")
+      "Three replicas that run the election command as in the manual's Docker Compose file elect a"
+          + " leader, with a bootstrap delay of 2.2 s")
   void command() throws Exception {
     String script = "#!/bin/sh\necho begins a report\nexec tail -f /dev/null\n";
     Path report = Files.writeString(folder.resolve("report"), script);

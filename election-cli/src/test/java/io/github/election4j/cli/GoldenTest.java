@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * exit statuses, event lines, JSON fields and messages. Scripts and people rely on these, so a
  * change of {@code command.txt} is visible to users.
  */
-@DisplayName("The command's options and output")
+@DisplayName("The options and output of the election command")
 class GoldenTest {
 
   /**
@@ -189,7 +189,8 @@ class GoldenTest {
 
   @Test
   @DisplayName(
-      "The command's help, messages, exit statuses and event lines match the recorded transcript")
+      "The election command's help, messages, exit statuses and events match the expected output in"
+          + " command.txt")
   void stays() throws Exception {
     for (var subcommand : Main.subcommands()) {
       run("%s --help".formatted(subcommand.name()), List.of(), false);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The image of the command")
+@DisplayName("The jlink image of the election command")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class ImageProcessTest {
@@ -40,7 +40,7 @@ class ImageProcessTest {
 
   @Test
   @DisplayName(
-      "The command's image contains only java.base and the project's modules that the command"
+      "The jlink image contains only java.base and the project modules that the election command"
           + " needs")
   void holdsNoOtherModule() throws Exception {
     String java = ElectionImage.image().resolve("bin/java").toString();
@@ -70,8 +70,8 @@ class ImageProcessTest {
 
   @Test
   @DisplayName(
-      "The command's image caches DNS lookups for only one second, because the addresses of"
-          + " members can change")
+      "The jlink image caches DNS lookups for only one second, because the addresses of members can"
+          + " change")
   void forgetsNames() throws Exception {
     Properties security = new Properties();
     try (Reader file =
@@ -83,7 +83,7 @@ class ImageProcessTest {
   }
 
   @Test
-  @DisplayName("The command's image takes at most 44 MiB on disk")
+  @DisplayName("The jlink image of the election command is at most 44 MiB in size")
   void isSmall() throws Exception {
     try (Stream<Path> tree = Files.walk(ElectionImage.image())) {
       long bytes = 0;
@@ -99,8 +99,8 @@ class ImageProcessTest {
   @ParameterizedTest
   @ValueSource(strings = {"election.aot", "operator.aot", "tls.aot"})
   @DisplayName(
-      "The command's image comes with usable ahead-of-time caches if it was built with Java 25 or"
-          + " later")
+      "The jlink image includes ahead-of-time caches that the JVM can load, if it was built with"
+          + " Java 25 or later")
   void hasACache(String name) throws Exception {
     Path cache = ElectionImage.image().resolveSibling(name);
     assertEquals(Runtime.version().feature() >= 25, Files.isReadable(cache));
@@ -151,7 +151,7 @@ class ImageProcessTest {
   }
 
   @Test
-  @DisplayName("The launcher of the command works when it is called through symbolic links")
+  @DisplayName("The bin/election launcher works when it is invoked through symbolic links")
   void isStartedThroughALink() throws Exception {
     Path inner =
         Files.createSymbolicLink(
@@ -170,8 +170,8 @@ class ImageProcessTest {
 
   @Test
   @DisplayName(
-      "The command applies ELECTION_JAVA_OPTIONS, and mentions that variable in its message when"
-          + " the heap is full")
+      "If ELECTION_JAVA_OPTIONS sets too small a heap, the election command exits with a message"
+          + " that mentions that variable")
   void takesJavaOptions() throws Exception {
     Path groups =
         Files.write(

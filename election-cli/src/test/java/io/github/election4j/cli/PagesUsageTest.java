@@ -54,7 +54,7 @@ class PagesUsageTest {
   private static final Set<String> LEFT_OUT = Set.of("...", "…");
 
   @Test
-  @DisplayName("The command's parser accepts every command line in the documentation")
+  @DisplayName("Every election command line in the documentation is accepted by the option parser")
   void areUnderstood() throws IOException {
     List<String> refused = new ArrayList<>();
     int read = 0;
@@ -77,8 +77,8 @@ class PagesUsageTest {
 
   @Test
   @DisplayName(
-      "The documentation check extracts command lines from sentences, shell blocks, systemd units"
-          + " and manifests")
+      "PagesUsageTest extracts the command lines from inline code, shell blocks, systemd units and"
+          + " Kubernetes manifests")
   void areFound() {
     String page =
         """

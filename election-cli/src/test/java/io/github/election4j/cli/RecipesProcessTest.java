@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands of the manual's pages for operators against one cluster. A local port and a
  * folder replace each machine of the manual.
  */
-@DisplayName("The recipes for operators")
+@DisplayName("The manual's operating procedures")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class RecipesProcessTest {
@@ -68,8 +68,8 @@ class RecipesProcessTest {
 
   @Test
   @DisplayName(
-      "The manual's commands start three members, query them, hand over, replace a member, and"
-          + " recover the cluster from one survivor")
+      "The manual's commands for starting a cluster, replacing a member and recovering from a lost"
+          + " majority succeed on a real cluster")
   void work() throws Exception {
     follow(Manual.block(OPERATIONS, "--priority 0"));
     follow(Manual.block(OPERATIONS, "until election status"));
@@ -90,8 +90,8 @@ class RecipesProcessTest {
 
   @Test
   @DisplayName(
-      "The manual's rolling restart restarts each member in turn, and does not proceed while a"
-          + " member is down or has lost its disk")
+      "The manual's rolling restart does not proceed to the next member while a member is down or"
+          + " has lost its state directory")
   void restart() throws Exception {
     List<String> starts = Manual.block(OPERATIONS, "--priority 0").lines().toList();
     String gate = Manual.block(OPERATIONS, "until election status --all");

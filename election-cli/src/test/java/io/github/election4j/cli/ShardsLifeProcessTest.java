@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the manual. The members use the timing {@code wide}, so that leases do not expire on a busy
  * machine.
  */
-@DisplayName("Three processes with 100 groups")
+@DisplayName("The life cycle of a cluster with 100 election groups")
 @Tag("thorough")
 class ShardsLifeProcessTest {
 
@@ -75,7 +75,7 @@ class ShardsLifeProcessTest {
   }
 
   @Test
-  @DisplayName("The manual contains the commands that the life-cycle test for 100 groups runs")
+  @DisplayName("Every command that ShardsLifeProcessTest runs appears in the manual")
   void commandsAreInTheManual() throws IOException {
     String page = Files.readString(MANUAL.resolve("guide/many-elections.md"));
     for (String command : List.of(RUN, JOIN, GATE, LIST, SPREAD, REPLACE, RETIRE)) {
@@ -87,8 +87,8 @@ class ShardsLifeProcessTest {
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
   @DisplayName(
-      "All 100 groups have a leader after restarts, a lost volume, the replacement of a machine,"
-          + " and changes of the list of groups")
+      "A cluster with 100 groups has a leader in every group after restarts, a lost disk, a"
+          + " replaced machine, and added or removed groups")
   void life() throws Exception {
     ports = FreePorts.next(4);
     writeGroups("shards.txt", 0, 100);

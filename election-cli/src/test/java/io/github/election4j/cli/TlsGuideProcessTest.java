@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("The guide to TLS")
+@DisplayName("The commands in the manual's TLS guide")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class TlsGuideProcessTest {
@@ -77,8 +77,8 @@ class TlsGuideProcessTest {
   @ParameterizedTest
   @CsvSource({"spring.yaml, default", "java.yaml, shop", "replicas.yaml, default"})
   @DisplayName(
-      "With the Secret that the TLS guide creates, the replicas of each manifest elect a leader"
-          + " and replace it when it stops")
+      "Replicas that use the Kubernetes Secret from the TLS guide elect a leader, and elect a new"
+          + " leader when the first one stops")
   void secretServesAllReplicas(String manifest, String namespace) throws Exception {
     String commands = Manual.block(PAGE, "kubectl create secret");
     new Shell(folder).run(KUBECTL + commands.replace("=default\n", "=" + namespace + "\n"));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("Absent peers when the transport repeats heartbeats")
+@DisplayName("Unreachable peers when the transport sends heartbeats on the leader's behalf")
 class AbsentPeerTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
@@ -31,8 +31,8 @@ class AbsentPeerTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A leader reports a member that stays down, even while the transport repeats heartbeats to"
-          + " a quorum")
+      "A leader reports an unreachable follower even while the transport keeps sending heartbeats"
+          + " to the other follower")
   void reportsAbsence() throws Exception {
     try (ThreeMembers cluster =
         ThreeMembers.start(
@@ -69,7 +69,8 @@ class AbsentPeerTest {
 
   @Test
   @Tag("real-time")
-  @DisplayName("A leader reaches a member that starts long after it was added to the cluster")
+  @DisplayName(
+      "A member that starts long after it was added to the cluster still learns who the leader is")
   void reachesLateMember() throws Exception {
     try (ThreeMembers cluster = ThreeMembers.start(folder)) {
       Election leader = cluster.get(cluster.leader());

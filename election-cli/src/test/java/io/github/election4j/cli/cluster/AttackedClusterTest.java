@@ -69,8 +69,8 @@ class AttackedClusterTest {
 
   @Test
   @DisplayName(
-      "Requests with a forged sender change no state, cause no call to the attacker, forge no log"
-          + " line, and corrupt no record")
+      "Requests with a forged sender do not change the leader, the term or the membership of a"
+          + " cluster")
   void nothingChanges() throws Exception {
     for (long start : Attack.LATER_STARTS) {
       for (String attack : attackFor(start).requests().keySet()) {

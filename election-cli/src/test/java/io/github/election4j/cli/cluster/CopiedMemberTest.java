@@ -38,8 +38,8 @@ class CopiedMemberTest {
 
   @Test
   @DisplayName(
-      "A process on a copy of a running member's state directory fails with instructions, and the"
-          + " leader does not change")
+      "A duplicate member that starts from a copy of a running member's state directory fails, and"
+          + " the leader does not change")
   void ends() throws Exception {
     try (ThreeMembers cluster = ThreeMembers.start(folder)) {
       List<String> before = cluster.view();

@@ -108,8 +108,8 @@ class FalseMemberTest {
 
   @Test
   @DisplayName(
-      "A fake member cannot write forged lines or escape sequences to the terminal of election"
-          + " status")
+      "election status does not print the line breaks and escape sequences that a fake member puts"
+          + " into its reply")
   void plain() throws Exception {
     assertEquals(1, runStatus(List.of()));
     assertTrue(answers.get() > 0);
@@ -118,7 +118,7 @@ class FalseMemberTest {
 
   @Test
   @DisplayName(
-      "With TLS, election status sends no request to a fake member and prints no forged text")
+      "With TLS, election status does not send a request to a fake member that has no certificate")
   void secured() throws Exception {
     try (MeasuredTls tls = MeasuredTls.make()) {
       assertEquals(1, runStatus(tls.identity("operator")));

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("SocketTransport.findLeader")
+@DisplayName("The leader search of SocketTransport.findLeader()")
 class FindLeaderTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
@@ -57,7 +57,8 @@ class FindLeaderTest {
 
   @Test
   @DisplayName(
-      "findLeader returns the leader as soon as it is active, even if another member never replies")
+      "findLeader() returns the leader as soon as the leader is active, even if another member"
+          + " never replies")
   void finds() throws Exception {
     properties.put("eligible", "false");
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -79,8 +80,8 @@ class FindLeaderTest {
 
   @Test
   @DisplayName(
-      "findLeader reports the reason if the address has another member, another group or no"
-          + " member at all")
+      "findLeader() times out and reports the reason if an address is unreachable or belongs to"
+          + " another member or group")
   void explains() throws Exception {
     try (Election election = start()) {
       Await.until("the member leads", election::isLeader);
@@ -96,7 +97,7 @@ class FindLeaderTest {
 
   @Test
   @DisplayName(
-      "If the members use TLS, findLeader succeeds with a certificate of the group and fails over"
+      "If the members use TLS, findLeader() succeeds with an operator's certificate and fails over"
           + " plain TCP")
   void tls(@TempDir Path folder) throws Exception {
     TestAuthority authority = TestAuthority.named("ours");

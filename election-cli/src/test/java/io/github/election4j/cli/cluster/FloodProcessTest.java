@@ -30,7 +30,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** The image gives each process a heap of 64 MB; {@code -Dflood.seconds} makes the flood longer. */
-@DisplayName("Three members with a heap of 64 MB under a flood")
+@DisplayName("Three members with a 64 MB heap under a flood of hostile connections")
 @Tag("real-time")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class FloodProcessTest {
@@ -56,8 +56,8 @@ class FloodProcessTest {
 
   @Test
   @DisplayName(
-      "A leader with a heap of 64 MB keeps its leadership under all kinds of flood at once, and"
-          + " answers an operator afterwards")
+      "A leader with a 64 MB heap remains the leader during a flood of hostile connections, and"
+          + " answers a status request afterwards")
   void plain() throws Exception {
     expectStableLeader(
         UnaryOperator.identity(),
@@ -71,8 +71,8 @@ class FloodProcessTest {
 
   @Test
   @DisplayName(
-      "A leader with TLS and a heap of 64 MB keeps its leadership under all kinds of flood at"
-          + " once, and answers an operator afterwards")
+      "A leader with TLS and a 64 MB heap remains the leader during a flood of hostile connections,"
+          + " and answers a status request afterwards")
   void secured() throws Exception {
     MeasuredTls tls = MeasuredTls.make();
     opened.add(tls);

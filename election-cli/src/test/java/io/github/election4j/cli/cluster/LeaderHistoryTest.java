@@ -20,7 +20,7 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The leader history of a cluster")
+@DisplayName("LeaderHistory, the demo's record of leader changes")
 class LeaderHistoryTest {
 
   private static final Instant START = Instant.EPOCH;
@@ -29,8 +29,8 @@ class LeaderHistoryTest {
 
   @Test
   @DisplayName(
-      "The leader history returns a leader only when that leader is active and all given members"
-          + " follow it")
+      "LeaderHistory.leaderOf() returns a leader only if that leader is active and all the given"
+          + " members follow it")
   void findsTheLeader() {
     accept("a", EventKind.LEADER_ELECTED, 1, "a");
     accept("b", EventKind.LEADER_ELECTED, 1, "a");
@@ -44,8 +44,8 @@ class LeaderHistoryTest {
 
   @Test
   @DisplayName(
-      "The leader history returns no leader after the leader has lost its leadership, has stopped"
-          + " or was killed")
+      "LeaderHistory.leaderOf() returns an empty result after the leader has lost its leadership,"
+          + " stopped or been killed")
   void forgetsTheLeader() {
     for (EventKind end : List.of(EventKind.LEADERSHIP_LOST, EventKind.STOPPED)) {
       accept("a", EventKind.LEADERSHIP_GAINED, 1, "a");
@@ -61,8 +61,8 @@ class LeaderHistoryTest {
 
   @Test
   @DisplayName(
-      "The leader history keeps the current leader when the previous leader's loss is reported"
-          + " late")
+      "LeaderHistory keeps the current leader if the previous leader's LEADERSHIP_LOST event"
+          + " arrives late")
   void keepsTheLeader() {
     accept("a", EventKind.LEADERSHIP_GAINED, 1, "a");
     accept("b", EventKind.LEADERSHIP_GAINED, 2, "b");
@@ -74,8 +74,8 @@ class LeaderHistoryTest {
 
   @Test
   @DisplayName(
-      "A failover counts as good only if exactly one new leader with a higher term follows the"
-          + " kill")
+      "Failover.isGood() returns true only if the killed leader is succeeded by exactly one leader,"
+          + " which has a higher term")
   void judgesFailovers() {
     Tenure before = new Tenure("g", "a", 3, START);
     Instant killedAt = START.plusMillis(1_000);
@@ -94,8 +94,8 @@ class LeaderHistoryTest {
 
   @Test
   @DisplayName(
-      "The leader history counts ended leaderships, and detects a leadership that ended before"
-          + " its leader was killed")
+      "LeaderHistory detects that a leader had already lost its leadership before its process was"
+          + " killed")
   void countsLosses() {
     accept("a", EventKind.LEADERSHIP_GAINED, 1, "a");
     assertEquals(0, history.ended());

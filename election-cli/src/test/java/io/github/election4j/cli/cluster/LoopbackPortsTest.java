@@ -14,13 +14,12 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Ports for a demonstration")
+@DisplayName("The choice of ports for election demo")
 class LoopbackPortsTest {
 
   @Test
   @DisplayName(
-      "The ports for a demonstration are distinct, and below the range that outgoing connections"
-          + " use")
+      "The ports chosen for election demo are distinct and lie below the ephemeral port range")
   void areDistinct() throws IOException {
     List<Integer> ports = LoopbackPorts.find(15);
     assertEquals(15, Set.copyOf(ports).size());
@@ -28,7 +27,7 @@ class LoopbackPortsTest {
   }
 
   @Test
-  @DisplayName("The ports for a demonstration are below the range that the test kit reserves")
+  @DisplayName("The ports chosen for election demo lie below the range that is reserved for tests")
   void avoidTheTestKit() throws IOException {
     int highest = LoopbackPorts.find(500).getLast();
 

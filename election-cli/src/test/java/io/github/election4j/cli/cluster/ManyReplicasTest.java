@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@DisplayName("Many replicas over sockets")
+@DisplayName("Large clusters of replicas on the socket transport")
 @Tag("thorough")
 class ManyReplicasTest {
 
@@ -82,8 +82,8 @@ class ManyReplicasTest {
 
   @Test
   @DisplayName(
-      "An idle follower has the same connections and traffic with 50 replicas as with 5, and the"
-          + " 50 can elect a new leader")
+      "The connections and traffic of an idle follower do not increase when the cluster grows from"
+          + " 5 to 50 replicas")
   void idleCostDoesNotGrow() throws Exception {
     replicas = new Replicas(this::behindRelay);
     replicas.start(5);
@@ -154,8 +154,8 @@ class ManyReplicasTest {
   @Test
   @EnabledIfSystemProperty(named = "replicas.many", matches = "true")
   @DisplayName(
-      "A cluster admits 100 replicas; further replicas report why they are not admitted, and join"
-          + " when other replicas leave")
+      "A cluster admits at most 100 replicas, and further replicas join only after others have"
+          + " left")
   void surplusStaysOut() throws Exception {
     replicas.start(5);
     replicas.awaitSettled();
@@ -166,7 +166,7 @@ class ManyReplicasTest {
   @Test
   @EnabledIfSystemProperty(named = "replicas.many", matches = "true")
   @DisplayName(
-      "A cluster admits only 100 replicas even if more than 100 take part in the bootstrap")
+      "A cluster admits only 100 replicas even if more than 100 replicas start at the same time")
   void surplusOfFoundersStaysOut() throws Exception {
     replicas.start(LIMIT + SURPLUS);
     expectSurplusOut();

@@ -62,8 +62,8 @@ class ReplacedReplicasTest {
 
   @Test
   @DisplayName(
-      "Replacing replicas leaves no former member in the configuration, no extra thread and no"
-          + " reachable closed election")
+      "Replacing replicas does not leak threads, closed Election instances or entries in the member"
+          + " list")
   void leaveNothingBehind() throws Exception {
     try (Replicas replicas = new Replicas((address, builder) -> {})) {
       replicas.start(5);
@@ -76,7 +76,7 @@ class ReplacedReplicasTest {
 
   @Test
   @EnabledIfSystemProperty(named = "replicas.replacements", matches = "\\d+")
-  @DisplayName("The heap does not grow with the number of replicas that have been replaced")
+  @DisplayName("Heap usage does not grow with the number of replicas that have been replaced")
   void leaveTheHeapAsItWas() throws Exception {
     int count = Integer.getInteger("replicas.replacements", 0);
     try (Replicas replicas = new Replicas((address, builder) -> {})) {

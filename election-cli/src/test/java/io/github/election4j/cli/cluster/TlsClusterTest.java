@@ -108,7 +108,8 @@ class TlsClusterTest {
 
   @Test
   @DisplayName(
-      "A cluster with TLS keeps its leader while the certificates and their authority are replaced")
+      "A cluster with TLS keeps its leader while its certificates and certificate authority are"
+          + " rotated")
   void rotation() throws Exception {
     try (ThreeMembers cluster = start()) {
       Optional<Leader> leader = cluster.get("a").leader();
@@ -156,7 +157,8 @@ class TlsClusterTest {
 
   @Test
   @DisplayName(
-      "After its leader dies, a cluster with TLS elects a new leader without a new handshake")
+      "After the leader crashes, a cluster with TLS elects a new leader without any new TLS"
+          + " handshake")
   void noHandshake() throws Exception {
     CountedHandshakes handshakes = new CountedHandshakes();
     try (ThreeMembers cluster = start(handshakes)) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The options for members and groups")
+@DisplayName("The command-line options for members and groups")
 class ClusterOptionsTest {
 
   @Test
@@ -49,7 +49,7 @@ class ClusterOptionsTest {
 
   @Test
   @DisplayName(
-      "ClusterOptions.find returns the member with the given id, and nothing for an unknown id")
+      "ClusterOptions.find() returns the member with the given id, and nothing for an unknown id")
   void finds() throws UsageException {
     List<Member> members = read("a=h:1", "b=h:2");
     assertEquals(Optional.of(Member.of("b", "h:2")), ClusterOptions.find(members, "b"));
@@ -58,8 +58,8 @@ class ClusterOptionsTest {
 
   @Test
   @DisplayName(
-      "Groups are read from --group, ELECTION_GROUP or a groups file, and an invalid, empty or"
-          + " UTF-16 file is refused")
+      "Group names are read from --group, ELECTION_GROUP or a --groups file, which is rejected if"
+          + " it is invalid, empty or in UTF-16")
   void groups(@TempDir Path folder) throws Exception {
     assertEquals(List.of("default"), groups(Map.of()));
     assertEquals(List.of("b", "a"), groups(Map.of("ELECTION_GROUP", "c"), "--group=b,a,b"));
@@ -104,7 +104,7 @@ class ClusterOptionsTest {
 
   @Test
   @DisplayName(
-      "A URL as an address in ELECTION_MEMBERS is refused with a message that mentions the"
+      "If an address in ELECTION_MEMBERS is a URL, it is rejected with a message that mentions the"
           + " variable")
   void namesTheVariable() throws UsageException {
     Arguments arguments =
@@ -117,8 +117,8 @@ class ClusterOptionsTest {
 
   @Test
   @DisplayName(
-      "The member list of a recovery may contain the address of another transport, because a"
-          + " recovery opens no connection")
+      "The --members option of election recover accepts an address of any transport, such as a"
+          + " udp:// URL")
   void otherTransport() throws UsageException {
     assertEquals(
         List.of(Member.of("a", "udp://h:1")),

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The command line")
+@DisplayName("The dispatch of subcommands by CommandLine")
 class CommandLineTest {
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
@@ -41,7 +41,7 @@ class CommandLineTest {
 
   @Test
   @DisplayName(
-      "The command line runs the given subcommand and returns the subcommand's exit status")
+      "CommandLine.run() runs the given subcommand and returns the subcommand's exit status")
   void runs() {
     assertEquals(1, Commands.run(commandLine, List.of("echo")));
     assertEquals("echo\n", output());
@@ -50,7 +50,7 @@ class CommandLineTest {
 
   @Test
   @DisplayName(
-      "The command line prints a subcommand's usage error in one line and returns status 2")
+      "CommandLine.run() prints a subcommand's usage error on one line and returns exit status 2")
   void refuses() {
     assertEquals(2, Commands.run(commandLine, List.of("echo", "--loud")));
     assertEquals("", output());

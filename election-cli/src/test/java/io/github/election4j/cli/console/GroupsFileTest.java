@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A file of groups")
+@DisplayName("The file of group names for --groups")
 class GroupsFileTest {
 
   private final List<String> warnings = new ArrayList<>();
@@ -41,9 +41,7 @@ class GroupsFileTest {
         "g1, g2, g3\n",
         "g1;g2\ng3\tg1\n"
       })
-  @DisplayName(
-      "A groups file may contain comments, and the quotes and empty cells of a spreadsheet,"
-          + " besides the names")
+  @DisplayName("Comments, quotes and empty spreadsheet cells in a --groups file are ignored")
   void reads(String text) throws Exception {
     assertEquals(List.of("g1", "g2", "g3"), read(text));
     assertEquals(List.of(), warnings);
@@ -77,7 +75,8 @@ class GroupsFileTest {
         "${G}"
       })
   @DisplayName(
-      "A groups file with an ambiguous line is refused with the line number and the expected form")
+      "An ambiguous line in a --groups file is rejected with a message that contains the line"
+          + " number and the expected format")
   void refuses(String line) {
     String fault = fault("g1\n" + line + "\n");
     assertTrue(fault.startsWith(file() + ":2: '"), fault);
@@ -86,8 +85,8 @@ class GroupsFileTest {
 
   @Test
   @DisplayName(
-      "A groups file with many errors is refused with only the first error, and the message"
-          + " reveals no secret from the file")
+      "If a --groups file has many errors, only the first error is reported, and the message does"
+          + " not reveal secrets from the file")
   void manyFaults() {
     String fault = fault("TOKEN=hunter2\n".repeat(8));
     assertWording("groups file: many faults", fault);
@@ -106,7 +105,8 @@ class GroupsFileTest {
     "ISO-8859-1, Latin-1"
   })
   @DisplayName(
-      "A groups file in UTF-16, UTF-32 or Latin-1 is refused with the name of its encoding")
+      "A --groups file in UTF-16, UTF-32 or Latin-1 is rejected with a message that identifies the"
+          + " encoding")
   void encodings(String encoding, String name) throws Exception {
     Files.writeString(file(), "orders\n# the office in Köln\n", Charset.forName(encoding));
     String fault = assertThrows(UsageException.class, this::groups).getMessage();
@@ -116,8 +116,8 @@ class GroupsFileTest {
 
   @Test
   @DisplayName(
-      "The command warns if a groups file seems to have a header, or if the value of --group is"
-          + " the name of a file")
+      "The election command warns if a --groups file seems to start with a column header, or if the"
+          + " value of --group is a file name")
   void warns() throws Exception {
     assertEquals(List.of("Shard", "g1"), read("Shard\ng1\n"));
     assertEquals(List.of("pom.xml", "Shard", "g1"), groups("--group=pom.xml"));
@@ -125,7 +125,9 @@ class GroupsFileTest {
   }
 
   @Test
-  @DisplayName("A groups file and --group together may list at most 10,000 groups")
+  @DisplayName(
+      "More than 10,000 groups are rejected, counting both the --groups file and the --group"
+          + " option")
   void limit() throws Exception {
     String names =
         IntStream.range(0, 10_000).mapToObj(n -> "g" + n).collect(Collectors.joining(","));
@@ -171,7 +173,7 @@ class GroupsFileTest {
         "orders,\nbilling, users\nmail\n"
       })
   @DisplayName(
-      "A groups file may be a single list, which may continue on the next line after a comma or a"
+      "A list of names in a --groups file can continue on the next line after a comma or a"
           + " semicolon")
   void readsLists(String text) throws Exception {
     assertEquals(List.of("orders", "billing", "users", "mail"), read(text));
@@ -186,8 +188,8 @@ class GroupsFileTest {
         "shard, owner,\norders, ann,\n"
       })
   @DisplayName(
-      "A groups file that is a table with several columns is refused, even if the last column is"
-          + " empty")
+      "A --groups file that contains a table with several columns is rejected, even if the last"
+          + " column is empty")
   void refusesTables(String text) {
     assertWording("groups file: table", fault(text).replaceAll("'[^']*'", "'TEXT'"));
   }

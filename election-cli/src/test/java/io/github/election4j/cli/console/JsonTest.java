@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("JSON")
+@DisplayName("The JSON reader and writer of the election command")
 class JsonTest {
 
   @Test
@@ -97,7 +97,7 @@ class JsonTest {
         "{\"a\":{}}",
         "{\"a\":[1]}"
       })
-  @DisplayName("The JSON reader refuses input that is not a valid flat object")
+  @DisplayName("The JSON reader rejects input that is malformed or is not a flat JSON object")
   void isRefused(String text) {
     IllegalArgumentException refused =
         assertThrows(IllegalArgumentException.class, () -> Json.readFlat(text));

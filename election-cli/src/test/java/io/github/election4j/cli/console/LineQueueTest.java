@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A queue of lines")
+@DisplayName("LineQueue, the non-blocking output queue")
 class LineQueueTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -31,8 +31,8 @@ class LineQueueTest {
 
   @Test
   @DisplayName(
-      "A line queue that nobody reads does not block writers; it drops optional lines and reports"
-          + " how many at each gap")
+      "When its output stream is blocked, a full LineQueue drops optional lines instead of"
+          + " blocking, and reports how many it dropped")
   void leavesOut() throws Exception {
     lines.print("first");
     stream.awaitWriter();
@@ -58,8 +58,8 @@ class LineQueueTest {
 
   @Test
   @DisplayName(
-      "LineQueue.awaitWritten returns true when the reader has read all lines, and false if the"
-          + " reader stays blocked")
+      "LineQueue.awaitWritten() returns true once all lines are written, and false if the output"
+          + " stream stays blocked")
   void waits() throws Exception {
     assertTrue(lines.awaitWritten(Duration.ZERO));
     lines.print("first");
@@ -73,7 +73,7 @@ class LineQueueTest {
 
   @Test
   @DisplayName(
-      "A line queue continues with the next line after a write throws an exception or an error")
+      "LineQueue continues with the next line after a write throws an exception or an error")
   void survives() throws Exception {
     AtomicInteger tried = new AtomicInteger();
     OutputStream broken =
@@ -97,8 +97,8 @@ class LineQueueTest {
 
   @Test
   @DisplayName(
-      "The terminal's message stream passes on whole lines, and drops lines instead of blocking"
-          + " when nobody reads them")
+      "Terminal.messageStream() writes whole lines, and drops lines instead of blocking when"
+          + " standard error is not being read")
   void asStandardError() throws Exception {
     Terminal terminal = new Terminal(OutputStream.nullOutputStream(), stream);
     PrintStream messages = terminal.messageStream();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@DisplayName("The loggers of the command")
+@DisplayName("The loggers of the election command")
 @Isolated("replaces standard error")
 class MessageLoggersTest {
 
@@ -24,7 +24,9 @@ class MessageLoggersTest {
       new MessageLoggers().getLogger("some.module", MessageLoggersTest.class.getModule());
 
   @Test
-  @DisplayName("By default, the command's loggers enable only the levels WARNING and ERROR")
+  @DisplayName(
+      "By default, an ordinary logger of the election command enables only the levels WARNING and"
+          + " ERROR")
   void haveAThreshold() {
     assertEquals(
         List.of(Level.WARNING, Level.ERROR),

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("A file of options")
+@DisplayName("The options file for --config")
 class OptionsFileTest {
 
   private static final Options OPTIONS =
@@ -44,8 +44,8 @@ class OptionsFileTest {
 
   @Test
   @DisplayName(
-      "An options file has the syntax of a properties file, with comments, continuation lines,"
-          + " escapes and either separator")
+      "An options file supports the syntax of a properties file: comments, continuation lines,"
+          + " escapes, and = or : as the separator")
   void isProperties() throws Exception {
     Arguments arguments =
         read(
@@ -115,8 +115,8 @@ class OptionsFileTest {
 
   @Test
   @DisplayName(
-      "Only CR and LF end a line of an options file, and escaped special characters are part of"
-          + " the value")
+      "In an options file, only CR and LF terminate a line, and escaped special characters are kept"
+          + " in the value")
   void keepsLinesAndEscapes() throws Exception {
     Arguments arguments = read("# a\fb\u2028c\rstate = /a#1 \\#2\\ --3\\;4\r\njson = True\n");
     arguments.refuseFaults();

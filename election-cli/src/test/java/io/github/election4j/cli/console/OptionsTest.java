@@ -58,8 +58,8 @@ class OptionsTest {
 
   @Test
   @DisplayName(
-      "An option that is not given takes its value from its environment variable, if it has such"
-          + " a variable")
+      "An option that is absent from the command line is read from its environment variable, if the"
+          + " option has one")
   void takesVariables() throws UsageException {
     Options options =
         Options.COMMON.add(

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A table")
+@DisplayName("The formatting of text tables")
 class TableTest {
 
   @Test
@@ -32,7 +32,7 @@ class TableTest {
   }
 
   @Test
-  @DisplayName("The last cell of a table row does not widen its column")
+  @DisplayName("A long cell at the end of a table row does not widen its column")
   void leavesTheLastCellAlone() {
     assertEquals(
         """
@@ -50,7 +50,7 @@ class TableTest {
 
   @Test
   @DisplayName(
-      "Table.fit wraps a long line between words, and leaves a line of 80 characters unchanged")
+      "Table.fit() wraps a long line between words, and leaves a line of 80 characters unchanged")
   void breaks() {
     String fits = "x".repeat(39) + " " + "y".repeat(40);
     assertEquals(fits, Table.fit(fits));
@@ -60,8 +60,8 @@ class TableTest {
 
   @Test
   @DisplayName(
-      "Table.fit indents the continuation of a term's description to the column where the"
-          + " description starts")
+      "When Table.fit() wraps a line with a term and its description, it aligns the continuation"
+          + " line with the description")
   void indents() {
     assertEquals(
         "  the term    " + "x".repeat(65) + "\n              y z",
@@ -70,7 +70,7 @@ class TableTest {
 
   @Test
   @DisplayName(
-      "Table.fit does not split a long word, and does not wrap a description that starts far to"
+      "Table.fit() does not split a long word, and does not wrap a description that starts far to"
           + " the right")
   void leavesLongWordsAlone() {
     String word = "x".repeat(90);
@@ -82,7 +82,8 @@ class TableTest {
 
   @Test
   @DisplayName(
-      "Table.fitSynopsis does not break a line between an option and its value, or inside brackets")
+      "Table.fitSynopsis() does not break a line between an option and its value, or inside"
+          + " brackets")
   void keepsUnits() {
     String start = "election do " + "x".repeat(60);
     assertEquals(

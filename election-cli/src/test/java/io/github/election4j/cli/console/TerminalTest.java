@@ -17,12 +17,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The terminal")
+@DisplayName("Terminal, the output of the election command")
 class TerminalTest {
 
   @Test
   @DisplayName(
-      "The terminal writes each line in UTF-8 with a single write, and flushes it immediately")
+      "Terminal writes each line as UTF-8 in a single write call, and flushes the stream"
+          + " immediately")
   void writesWholeLines() {
     List<String> writes = new ArrayList<>();
     OutputStream output =
@@ -47,7 +48,8 @@ class TerminalTest {
   }
 
   @Test
-  @DisplayName("The terminal writes results and messages to separate streams")
+  @DisplayName(
+      "Terminal writes results to standard output and diagnostic messages to standard error")
   void separates() throws Exception {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
@@ -61,8 +63,8 @@ class TerminalTest {
 
   @Test
   @DisplayName(
-      "The terminal replaces control characters with question marks, so that untrusted text"
-          + " cannot move the cursor")
+      "Terminal replaces control characters with question marks, so that untrusted text cannot move"
+          + " the cursor")
   void escapes() throws Exception {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
@@ -75,7 +77,8 @@ class TerminalTest {
   }
 
   @Test
-  @DisplayName("The terminal throws no exception when the reader of its output has closed the pipe")
+  @DisplayName(
+      "Terminal does not throw an exception when the reader of its output has closed the pipe")
   void survivesItsReader() throws Exception {
     List<String> tried = new CopyOnWriteArrayList<>();
     OutputStream broken =
@@ -94,7 +97,7 @@ class TerminalTest {
   }
 
   @Test
-  @DisplayName("The terminal's message stream treats CRLF as a single line ending")
+  @DisplayName("Terminal.messageStream() treats CRLF as a single line ending")
   void windowsLineEnds() throws Exception {
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     Terminal terminal = new Terminal(OutputStream.nullOutputStream(), messages);

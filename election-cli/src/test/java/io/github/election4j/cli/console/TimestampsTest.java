@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A timestamp")
+@DisplayName("The formatting and parsing of timestamps")
 class TimestampsTest {
 
   @Test
@@ -29,7 +29,8 @@ class TimestampsTest {
 
   @Test
   @DisplayName(
-      "Timestamps.parse accepts the format that Timestamps.text writes, and refuses other formats")
+      "Timestamps.parse() accepts the format that Timestamps.text() writes, and refuses other"
+          + " formats")
   void isReadBack() {
     Instant moment = Instant.parse("2026-01-31T09:05:00.000125Z");
     assertEquals(moment, Timestamps.parse(Timestamps.text(moment)));
@@ -46,7 +47,7 @@ class TimestampsTest {
   }
 
   @Test
-  @DisplayName("Timestamps.timeOfDay formats a timestamp without its date")
+  @DisplayName("Timestamps.timeOfDay() formats a timestamp without its date")
   void hasATimeOfDay() {
     assertEquals(
         "09:05:00.000125", Timestamps.timeOfDay(Instant.parse("2026-01-31T09:05:00.000125Z")));

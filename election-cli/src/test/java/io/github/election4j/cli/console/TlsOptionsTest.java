@@ -51,8 +51,8 @@ class TlsOptionsTest {
 
   @Test
   @DisplayName(
-      "TLS is configured by options or variables, with a certificate and either an authority or"
-          + " pins, but not both")
+      "TLS can be configured by options or environment variables, with either a certificate"
+          + " authority or pinned certificates, but not both")
   void both() throws Exception {
     TestAuthority authority = TestAuthority.named("ours");
     String trusted = TestAuthority.trust(folder.resolve("ca.pem"), authority).toString();
@@ -72,8 +72,8 @@ class TlsOptionsTest {
 
   @Test
   @DisplayName(
-      "An error in a TLS file is reported for the option that refers to that file, and the"
-          + " message never contains a password")
+      "The error message for an invalid TLS file identifies the option that refers to the file, and"
+          + " never contains a password")
   void places() throws Exception {
     TestAuthority authority = TestAuthority.named("ours");
     String pair = authority.issue("election://g/a").write(folder.resolve("a.pem")).toString();
@@ -92,8 +92,8 @@ class TlsOptionsTest {
 
   @Test
   @DisplayName(
-      "A member's own certificate is refused if it is for another member, has expired, or is"
-          + " valid for servers only")
+      "A member rejects its own certificate if the certificate was issued to another member, has"
+          + " expired, or is valid only for servers")
   void ofMember() throws Exception {
     TestAuthority authority = TestAuthority.named("ours");
     String trusted = TestAuthority.trust(folder.resolve("ca.pem"), authority).toString();
@@ -122,7 +122,8 @@ class TlsOptionsTest {
 
   @Test
   @DisplayName(
-      "Incomplete TLS options, a missing file and an invalid pin are each refused with a remedy")
+      "Incomplete TLS options, a missing file and an invalid --tls-pin are each rejected with"
+          + " advice on how to correct them")
   void refused() {
     String missing = folder.resolve("missing").toString();
     assertRefused("authority alone", "--tls-ca", missing);
@@ -140,8 +141,8 @@ class TlsOptionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
   @DisplayName(
-      "A certificate or password file in UTF-16 or UTF-32 is refused with the name of its"
-          + " encoding, even after a readable PEM block")
+      "A certificate or password file in UTF-16 or UTF-32 is rejected with a message that"
+          + " identifies the encoding")
   void encodings(String encoding) throws Exception {
     Path pair = TestAuthority.named("ours").issue("election://g/a").write(folder.resolve("a.pem"));
     String text = Files.readString(pair);

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The value of an option")
+@DisplayName("The parsing of option values")
 class ValuesTest {
 
   @ParameterizedTest
@@ -68,7 +68,9 @@ class ValuesTest {
   }
 
   @Test
-  @DisplayName("A range is accepted only as two durations with the shorter duration first")
+  @DisplayName(
+      "A range of durations is accepted only if it consists of two durations, with the shorter"
+          + " duration first")
   void readsRanges() {
     assertEquals(
         new PropertyValues.DurationRange(Duration.ofMillis(150), Duration.ofSeconds(1)),
@@ -99,7 +101,7 @@ class ValuesTest {
   }
 
   @Test
-  @DisplayName("A name is accepted only if it is valid as a member id")
+  @DisplayName("An option value that must be a name is rejected unless it is a valid member id")
   void readsNames() {
     assertEquals("eu-west.1:a_b", PropertyValues.name("eu-west.1:a_b"));
     for (String text : List.of("", " ", "-a", "a b", "ä", "a\n", "x".repeat(129))) {
@@ -108,7 +110,8 @@ class ValuesTest {
   }
 
   @Test
-  @DisplayName("A directory is accepted only if it is a valid path that is not blank")
+  @DisplayName(
+      "An option value that must be a directory is rejected if it is blank or is not a valid path")
   void readsDirectories() {
     assertEquals(Path.of("some", "where"), PropertyValues.directory("some/where"));
     for (String text : List.of("", " ", "a\0b")) {
@@ -118,7 +121,7 @@ class ValuesTest {
 
   @Test
   @DisplayName(
-      "A missing option gets its default value, and a missing required option is a usage error")
+      "An omitted option has its default value, and omitting a required option is a usage error")
   void knowsWhatIsRequired() throws UsageException {
     Arguments none = Options.COMMON.add("id ID | an id").parse(List.of(), Map.of());
     assertEquals("x", none.get("id", PropertyValues::name, "x"));

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-@DisplayName("Three processes on one machine")
+@DisplayName("A cluster of three processes on one machine")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class ClusterProcessTest {
 
@@ -106,8 +106,8 @@ class ClusterProcessTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A leader that is paused by SIGSTOP is replaced, and after SIGCONT it never reports that it"
-          + " leads its old term")
+      "A leader that is paused by SIGSTOP is replaced, and after SIGCONT it never reports itself as"
+          + " the active leader of its old term")
   void replaceAStoppedLeader() throws Exception {
     startAll();
     for (int round = 0; round < 3; round++) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The demonstration")
+@DisplayName("The election demo subcommand")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class DemoProcessTest {
@@ -36,8 +36,8 @@ class DemoProcessTest {
 
   @Test
   @DisplayName(
-      "election demo kills a leader in each failover mode, finds exactly one new leader each"
-          + " time, and leaves no files behind")
+      "election demo reports exactly one new leader after each leader that it kills, and deletes"
+          + " its temporary files")
   void playsToTheEnd() throws Exception {
     Path page = drawings.resolve("demo.html");
     try (ElectionImage demo = start("demo", "--kills", "2", "--draw", page.toString())) {
@@ -63,8 +63,8 @@ class DemoProcessTest {
 
   @Test
   @DisplayName(
-      "election demo --groups reports how the leaderships of several groups move when their"
-          + " leader is killed")
+      "election demo --groups reports the failover of every group that the killed member was"
+          + " leading")
   void severalGroups() throws Exception {
     try (ElectionImage demo = start("demo", "--kills", "1", "--groups", "5")) {
       ElectionImage.Result result = demo.awaitEnd();
@@ -78,8 +78,8 @@ class DemoProcessTest {
 
   @Test
   @DisplayName(
-      "election demo --replicas replaces each killed leader with a new replica before the next"
-          + " kill")
+      "election demo --replicas replaces each killed leader with a new replica before it kills the"
+          + " next leader")
   void replicas() throws Exception {
     try (ElectionImage demo = start("demo", "--replicas", "--kills", "3")) {
       ElectionImage.Result result = demo.awaitEnd();
@@ -106,7 +106,8 @@ class DemoProcessTest {
   }
 
   @Test
-  @DisplayName("On SIGTERM, election demo ends its members and deletes its temporary files")
+  @DisplayName(
+      "On SIGTERM, election demo terminates its member processes and deletes its temporary files")
   void isTidyWhenAskedToEnd() throws Exception {
     try (ElectionImage demo = start("demo", "--json")) {
       List<ProcessHandle> members = awaitMembers(demo);

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The report of a demonstration")
+@DisplayName("The output of election demo")
 class DemoReportTest {
 
   private static final Instant START = Instant.parse("2026-01-31T09:05:00Z");
@@ -38,13 +38,13 @@ class DemoReportTest {
   private static final Failover GOOD = new Failover(OLD, START, START, List.of(NEW));
 
   @Test
-  @DisplayName("The demo report prints a few lines for each kill, in chronological order")
+  @DisplayName("election demo prints the main events of each failover in chronological order")
   void isATimeline() {
     assertWording("demo: one kill", show(false, false, DemoReportTest::oneKill));
   }
 
   @Test
-  @DisplayName("The demo report prints every event if all events are requested")
+  @DisplayName("election demo prints every event of the members if the user requests all events")
   void showsAllEvents() {
 
     assertWording("demo: all events", show(true, false, DemoReportTest::oneKill));
@@ -60,7 +60,9 @@ class DemoReportTest {
   }
 
   @Test
-  @DisplayName("The demo summary compares the default failover with the fast failover")
+  @DisplayName(
+      "The summary of election demo compares the failover times of the default mode and the fast"
+          + " mode")
   void comparesModes() {
     List<Kill> kills =
         List.of(kill(Mode.DEFAULT, 950), kill(Mode.DEFAULT, 980), kill(Mode.FAST, 20));
@@ -75,8 +77,8 @@ class DemoReportTest {
 
   @Test
   @DisplayName(
-      "The demo summary counts and explains leaderships that ended without a kill, and still"
-          + " reports success")
+      "The summary of election demo still reports success if leaders that were not killed lost"
+          + " their leadership, and counts those losses")
   void countsOtherLosses() {
     DemoSummary summary = new DemoSummary(List.of(kill(Mode.FAST, 10)), 5);
 
@@ -87,8 +89,8 @@ class DemoReportTest {
 
   @Test
   @DisplayName(
-      "If a leadership ended before the kill, the demo report counts the time without a leader"
-          + " from that earlier moment")
+      "If a leader lost its leadership before election demo killed it, the time without a leader is"
+          + " measured from the loss")
   void explainsEarlyLoss() {
     Failover early = new Failover(OLD, START.minusMillis(95), START, List.of(NEW));
     String shown =
@@ -103,7 +105,9 @@ class DemoReportTest {
   }
 
   @Test
-  @DisplayName("The demo summary reports which kills were not followed by exactly one new leader")
+  @DisplayName(
+      "The summary of election demo reports each killed leader that was not succeeded by exactly"
+          + " one new leader")
   void reportsBadFailovers() {
     Tenure third = new Tenure("demo", "c", 3, START.plusMillis(900));
     List<Kill> kills =
@@ -115,8 +119,7 @@ class DemoReportTest {
   }
 
   @Test
-  @DisplayName(
-      "With --json, the demo report prints its own events and the members' events as JSON lines")
+  @DisplayName("election demo --json prints its own events and the members' events as JSON lines")
   void isJsonLines() {
     String shown =
         show(
@@ -138,7 +141,7 @@ class DemoReportTest {
   }
 
   @Test
-  @DisplayName("With --json, the demo report ends with a line that summarizes all kills")
+  @DisplayName("The last line of election demo --json summarizes all failovers")
   void isSummedUp() {
     String shown =
         show(
@@ -165,8 +168,8 @@ class DemoReportTest {
 
   @Test
   @DisplayName(
-      "With several groups, the demo report prints how many groups each member leads, within 80"
-          + " columns")
+      "With several groups, election demo prints how many groups each member leads, in lines of at"
+          + " most 80 characters")
   void severalGroups() {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     Terminal terminal = new Terminal(output, OutputStream.nullOutputStream());

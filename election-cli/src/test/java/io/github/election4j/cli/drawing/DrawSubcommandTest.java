@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The subcommand draw")
+@DisplayName("The election draw subcommand")
 class DrawSubcommandTest {
 
   @TempDir private Path folder;
@@ -44,7 +44,7 @@ class DrawSubcommandTest {
 
   @Test
   @DisplayName(
-      "election draw --to writes the drawing to a file, and reports how many lines it has skipped")
+      "election draw --to writes the diagram to a file, and reports how many log lines it skipped")
   void intoAFile() throws Exception {
     String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     Path log = write("a.log", "noise\n" + line + "\nnoise\n");
@@ -71,7 +71,9 @@ class DrawSubcommandTest {
   }
 
   @Test
-  @DisplayName("For a log without events, election draw reports why the first line is not an event")
+  @DisplayName(
+      "If a log does not contain any events, election draw reports why the first line could not be"
+          + " parsed as an event")
   void reasonOfTheFirstLine() throws Exception {
     String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     Map<String, String> reasons =
@@ -98,7 +100,7 @@ class DrawSubcommandTest {
   }
 
   @Test
-  @DisplayName("election draw produces the same drawing if the same log is given twice")
+  @DisplayName("election draw ignores duplicate events if the same log is given twice")
   void sameLogTwice() throws Exception {
     assertEquals(0, run("--svg", Logs.DEMO.toString()));
     String once = text(results);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The drawing of a log")
+@DisplayName("The diagrams of election draw")
 class DrawingTest {
 
   private static final Path GOLDEN = Path.of("..", "module-info-docs", "demo.svg");
@@ -49,7 +49,8 @@ class DrawingTest {
   @ParameterizedTest
   @ValueSource(strings = {"demo", "busy", "many", "long-names"})
   @DisplayName(
-      "No labels overlap or extend beyond the drawing, in the wide layout or in the narrow layout")
+      "The labels in a diagram of election draw do not overlap or extend beyond its edges, in"
+          + " either the wide or the narrow layout")
   void wordsDoNotOverlap(String log) throws IOException {
     Matcher drawings = SVG.matcher(Logs.page(picture(log)));
     int count = 0;
@@ -104,8 +105,8 @@ class DrawingTest {
 
   @Test
   @DisplayName(
-      "A drawn page has every member's lane in every scene, and each event as a mark in both"
-          + " layouts and once as text")
+      "The HTML page of election draw shows a timeline for every member, and each event both in the"
+          + " diagrams and as text")
   void isComplete() throws IOException {
     Picture picture = Logs.picture(Logs.DEMO);
     History history = picture.histories().getFirst();
@@ -121,7 +122,8 @@ class DrawingTest {
 
   @Test
   @DisplayName(
-      "A drawn page runs no script, loads no external resource, and escapes the text from the log")
+      "The HTML page of election draw escapes text from the log, and does not run scripts or load"
+          + " external resources")
   void isHarmless() throws IOException {
     String evil = "</title><script>alert('1')</script><img src=x onerror=\"alert(1)\">&\u202e";
     String page =
@@ -141,7 +143,8 @@ class DrawingTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("The size of a drawn page grows only linearly with the number of events")
+  @DisplayName(
+      "The size of the HTML page of election draw grows only linearly with the number of events")
   void isLinear() throws IOException {
     int one = Logs.page(Logs.read(Logs.longLog(1_000, 5))).length();
     int two = Logs.page(Logs.read(Logs.longLog(2_000, 5))).length();
@@ -149,7 +152,8 @@ class DrawingTest {
   }
 
   @Test
-  @DisplayName("History.within selects only the gaps that overlap a scene from a long list")
+  @DisplayName(
+      "History.within() returns only the leaderless periods that overlap the given time range")
   void looksAtNothingElse() {
     List<History.Gap> gaps = new ArrayList<>();
     for (int index = 0; index < 1_000; index++) {
@@ -160,7 +164,7 @@ class DrawingTest {
   }
 
   @Test
-  @DisplayName("A drawn page has a separate section for each group")
+  @DisplayName("The HTML page of election draw has a separate section for each group")
   void groups() throws IOException {
     String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     String page = Logs.page(Logs.read(line + "\n" + line.replace("\"g\"", "\"h\"")));
@@ -170,8 +174,8 @@ class DrawingTest {
 
   @Test
   @DisplayName(
-      "The drawing of the first failover in the recorded demonstration equals the image in the"
-          + " README")
+      "The diagram that election draw produces for the recorded demo's first failover is identical"
+          + " to the image in the README")
   void goldenDrawing() throws IOException {
     String takeover =
         Files.readString(Logs.DEMO).lines().limit(TAKEOVER).collect(Collectors.joining("\n"));

@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The history in a log")
+@DisplayName("The history that election draw reconstructs from a log")
 class HistoryTest {
 
   /** Member a leads term 1 from 30 ms on, elected with the vote of b. */
@@ -39,7 +39,8 @@ class HistoryTest {
 
   @Test
   @DisplayName(
-      "A member's lane in the history has one stretch for each role, in chronological order")
+      "election draw divides a member's timeline into one segment for each role, in chronological"
+          + " order")
   void roles() throws IOException {
     assertEquals(
         List.of(
@@ -52,8 +53,8 @@ class HistoryTest {
 
   @Test
   @DisplayName(
-      "The history has an arrow for each vote, starting at the vote request, and an arrow for"
-          + " each voter's first promise")
+      "election draw shows an arrow from a voter to the leader for its vote, and another arrow for"
+          + " its first lease promise")
   void arrows() throws IOException {
     List<Arrow> arrows = aLeads().history().arrows();
     assertEquals(
@@ -70,8 +71,8 @@ class HistoryTest {
 
   @Test
   @DisplayName(
-      "The history has a gap without a leader from the first event, and after each loss of"
-          + " leadership")
+      "election draw marks a leaderless period before the first leader is active, and after each"
+          + " loss of leadership")
   void gaps() throws IOException {
     History history =
         aLeads()
@@ -88,8 +89,8 @@ class HistoryTest {
 
   @Test
   @DisplayName(
-      "In the history, the remaining lease of a former leader ends when it expires or when"
-          + " another leader becomes active")
+      "election draw shows a former leader's lease until the lease expires or another leader"
+          + " becomes active")
   void leases() throws IOException {
     History history =
         aLeads()
@@ -107,8 +108,8 @@ class HistoryTest {
 
   @Test
   @DisplayName(
-      "The history treats a leader that logs no more events as active until another member starts"
-          + " an election")
+      "If a leader stops logging events, election draw shows it as active until another member"
+          + " starts an election")
   void leaderWithoutEvents() throws IOException {
     History history =
         aLeads()
@@ -127,8 +128,8 @@ class HistoryTest {
 
   @Test
   @DisplayName(
-      "The history keeps both leaderships if two members report that they are active at the same"
-          + " time")
+      "If two members report that they are the active leader at the same time, election draw shows"
+          + " both as active")
   void hidesNoFault() throws IOException {
     History history =
         aLeads()
@@ -143,8 +144,8 @@ class HistoryTest {
 
   @Test
   @DisplayName(
-      "In the history, a member's lane ends when its process is killed, even if an event of that"
-          + " member arrives later")
+      "election draw ends a member's timeline when its process is killed, even if the log has a"
+          + " later event of that member")
   void killed() throws IOException {
     String kill =
         "{\"at\":\"2026-01-31T09:05:00.050000Z\",\"group\":\"g\",\"event\":\"demo-killed\","
@@ -162,8 +163,8 @@ class HistoryTest {
 
   @Test
   @DisplayName(
-      "The scenes of a history skip long periods without events, but never a period without a"
-          + " leader")
+      "election draw omits long periods without events from its diagrams, but never omits a"
+          + " leaderless period")
   void scenes() throws IOException {
     History history =
         aLeads()

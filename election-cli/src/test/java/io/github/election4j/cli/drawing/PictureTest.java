@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The reader of logs")
+@DisplayName("The log reader of election draw")
 class PictureTest {
 
   private static final String GOOD =
       new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
 
   @Test
-  @DisplayName("The log reader recognizes every line of a recorded demonstration")
+  @DisplayName("election draw recognizes every line in a recorded log of election demo")
   void readsADemonstration() throws IOException {
     Picture picture = Logs.picture(Logs.DEMO);
     assertEquals(0, picture.foreignLines());
@@ -53,7 +53,7 @@ class PictureTest {
         "{\"event\":\"demo-act\",\"group\":\"<b>\",\"at\":\"2026-01-31T09:05:00.000000Z\"}",
         "\"event\":\"demo-finished\"",
       })
-  @DisplayName("The log reader skips and counts lines that are not events")
+  @DisplayName("election draw skips and counts log lines that are not events")
   void leavesOut(String line) throws IOException {
     Picture picture = Logs.read(GOOD + "\n" + line + "\n\n" + GOOD.replace("started", "stopped"));
     assertEquals(1, picture.foreignLines());
@@ -63,7 +63,7 @@ class PictureTest {
   }
 
   @Test
-  @DisplayName("The log reader skips a line that is truncated or has an invalid value")
+  @DisplayName("election draw skips a log line that is truncated or contains an invalid value")
   void leavesOutDamagedLines() throws IOException {
     for (int end = 1; end < GOOD.length(); end++) {
       assertEquals(1, Logs.read(GOOD.substring(0, end)).foreignLines(), GOOD.substring(0, end));
@@ -80,7 +80,7 @@ class PictureTest {
   }
 
   @Test
-  @DisplayName("The log reader skips a line that is longer than any line that a member writes")
+  @DisplayName("election draw skips a log line that exceeds the maximum line length")
   void boundsLines() throws IOException {
     String longLine =
         new Logs()
@@ -94,7 +94,8 @@ class PictureTest {
 
   @Test
   @DisplayName(
-      "If a log has too many events, the log reader drops the oldest events and reports how many")
+      "If a log has too many events, election draw drops the oldest events and reports how many it"
+          + " dropped")
   void boundsEvents() throws IOException {
     Picture picture = Logs.read(Logs.longLog(Picture.MAX_ENTRIES + 10, 3));
     assertOmission("old events", picture);
@@ -102,8 +103,8 @@ class PictureTest {
 
   @Test
   @DisplayName(
-      "If a log has too many members, the log reader keeps the first members and reports how many"
-          + " events of the others it dropped")
+      "If a log has too many members, election draw shows only the first members and reports how"
+          + " many events it omitted")
   void boundsMembers() throws IOException {
     Picture picture = Logs.read(Logs.longLog(5 * (Lanes.MAX_LANES + 2), 1_000));
     assertEquals(Lanes.MAX_LANES, picture.histories().getFirst().lanes().size());
@@ -120,7 +121,7 @@ class PictureTest {
         "progress 50%"
       })
   @DisplayName(
-      "The log reader finds an event after a prefix that a logging system or a program has added"
+      "election draw recognizes an event even if a logging system or a program has added a prefix"
           + " to the line")
   void findsEvents(String before) throws IOException {
     assertEquals(0, Logs.read(before + GOOD).foreignLines());
@@ -129,7 +130,7 @@ class PictureTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "If a log has too many events, the log reader keeps the newest events by timestamp, not by"
+      "If a log has too many events, election draw keeps the newest events by timestamp, not by"
           + " their position in the input")
   void severalFiles() throws IOException {
     Logs all = new Logs();
@@ -145,8 +146,8 @@ class PictureTest {
 
   @Test
   @DisplayName(
-      "The log reader counts a program's start once, although the log repeats that event under"
-          + " its former name")
+      "election draw shows a program's start only once, although it is logged as both"
+          + " program-started and command-started")
   void formerNames() throws IOException {
     String started = new Logs().event(0, "a", EventKind.PROGRAM_STARTED, 1, "leader of a").text();
     assertEquals(2, started.lines().count());
@@ -163,7 +164,8 @@ class PictureTest {
         "\t\"MESSAGE\" : %s,",
         "level=info msg=%s pod=web-0"
       })
-  @DisplayName("The log reader finds an event that a logging system has wrapped in a quoted string")
+  @DisplayName(
+      "election draw recognizes an event that a logging system has wrapped in a quoted string")
   void findsWrappedEvents(String wrapper) throws IOException {
     String string = '"' + GOOD.replace("\"", "\\\"") + "\\r\\n\"";
     Picture picture = Logs.read(wrapper.replace("%s", string));
@@ -173,8 +175,8 @@ class PictureTest {
 
   @Test
   @DisplayName(
-      "If a log has too many groups, the log reader keeps complete groups and reports how many"
-          + " groups it dropped")
+      "If a log has too many groups, election draw omits whole groups and reports how many it"
+          + " omitted")
   void boundsGroups() {
     assertWholeGroups(1);
   }
@@ -182,8 +184,8 @@ class PictureTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "If a log has too many groups and events, the log reader still keeps all members of each"
-          + " remaining group")
+      "If a log has too many groups and too many events, election draw still shows all members of"
+          + " each group that it keeps")
   void boundsGroupsAndEvents() {
     assertWholeGroups(200);
   }

@@ -55,8 +55,8 @@ class BlockedMemberProcessTest {
 
   @Test
   @DisplayName(
-      "With tasks, listeners, virtual threads and output blocked, the leader stays active, and is"
-          + " replaced after it is killed")
+      "A leader stays active even if its task, listener, virtual threads and output are all"
+          + " blocked, and a failover still works")
   void leadsOn() throws Exception {
     startAll();
     Await.until("all are blocked", () -> ids().stream().allMatch(id -> notes(id).size() > 1));

@@ -128,8 +128,8 @@ class DiscoveryProcessTest {
 
   @Test
   @DisplayName(
-      "Processes with --discover bootstrap one cluster once DNS lists them all, and form it again"
-          + " after a restart at other addresses")
+      "Members started with --discover form a cluster once DNS lists enough of them, and find each"
+          + " other again at new addresses")
   void bootstrapAndFindAgain() throws Exception {
     bootstrapAndEnd();
     publish(3, 21);

@@ -100,7 +100,7 @@ class EventPrinterTest {
   }
 
   @Test
-  @DisplayName("The event printer reports which leader a follower follows")
+  @DisplayName("The event printer includes the leader's id when a follower learns of a new leader")
   void namesTheLeaderOfAFollower() {
     ElectionEvent elected =
         new ElectionEvent.LeaderElected(3, Optional.of(new Leader("b", "h:2", 3)));
@@ -117,7 +117,8 @@ class EventPrinterTest {
 
   @Test
   @DisplayName(
-      "EventPrinter.stopped completes with the reason for the failure when the member stops")
+      "The future from EventPrinter.stopped() completes with the failure reason when the member"
+          + " stops")
   void reportsTheEnd() {
     EventPrinter printer = printer(new ByteArrayOutputStream(), true);
     printer.onEvent(AT, new ElectionEvent.Started(0, Role.FOLLOWER));
@@ -129,8 +130,8 @@ class EventPrinterTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @DisplayName(
-      "With unread output, the event printer keeps each leadership change and the stop, and drops"
-          + " and counts other events")
+      "When its output is blocked, the event printer drops and counts minor events, but keeps"
+          + " leadership changes and the stopped event")
   void leavesOut(boolean json) throws Exception {
     UnreadStream unread = new UnreadStream();
     EventPrinter printer = printer(unread, json);
@@ -177,7 +178,7 @@ class EventPrinterTest {
   }
 
   @Test
-  @DisplayName("EventLine.fromJson refuses a line that is not a valid event")
+  @DisplayName("EventLine.fromJson() refuses a line that is not a valid event")
   void refusesOtherLines() {
     String line = print(true, EVENTS).get(0);
     for (String other :
@@ -195,7 +196,7 @@ class EventPrinterTest {
   }
 
   @Test
-  @DisplayName("The event printer reports the start and the exit of the leader's program")
+  @DisplayName("The event printer reports the start and the exit of the supervised program")
   void reportsTheProgram() {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     ByteArrayOutputStream json = new ByteArrayOutputStream();
@@ -229,7 +230,8 @@ class EventPrinterTest {
 
   @Test
   @DisplayName(
-      "The leadership-gained event contains the lease of the timing that is currently in force")
+      "The leadership-gained event reports the lease duration that is currently in effect, not the"
+          + " initially configured duration")
   void stretchedLease() {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     EventPrinter printer = printer(output, true);

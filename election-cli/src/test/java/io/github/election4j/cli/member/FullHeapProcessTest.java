@@ -61,8 +61,8 @@ class FullHeapProcessTest {
 
   @Test
   @DisplayName(
-      "The command exits when its heap is full, and leads a higher term after a restart with the"
-          + " same state directory")
+      "election run exits when it runs out of heap, and becomes the leader in a higher term after a"
+          + " restart")
   void command() throws Exception {
     List<String> run = new ArrayList<>(List.of("run", "--id", "a", "--member", "a=" + address));
     run.addAll(List.of("--json", "--state", folder.resolve("state").toString()));
@@ -88,8 +88,8 @@ class FullHeapProcessTest {
 
   @Test
   @DisplayName(
-      "After the heap was full, an embedded member either leads again or reports its failure, and"
-          + " logging still works")
+      "After a temporary heap exhaustion, an embedded member either becomes the leader again or"
+          + " reports that it has failed")
   void library() throws Exception {
     try (ElectionImage program =
         start(

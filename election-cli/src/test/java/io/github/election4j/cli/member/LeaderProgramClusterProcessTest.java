@@ -35,7 +35,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("A leader's program in a cluster of three members")
+@DisplayName("A supervised program in a cluster of three members")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class LeaderProgramClusterProcessTest {
 
@@ -88,8 +88,8 @@ class LeaderProgramClusterProcessTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "The program runs only on the leader, and moves with the leadership after election transfer"
-          + " and election resign")
+      "The supervised program runs only on the leader, and moves to the new leader after election"
+          + " transfer or election resign")
   void movesWithTheLeadership() throws Exception {
     Note first = awaitProgram(cluster.running(), 0);
     String other = others(first.id()).iterator().next();
@@ -109,7 +109,8 @@ class LeaderProgramClusterProcessTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "The leader's program is terminated when its member is killed, or is paused for too long")
+      "The supervised program is terminated when the leader's process is killed, or is paused for"
+          + " longer than its lease")
   void endsWithItsMember() throws Exception {
     Note killed = awaitProgram(cluster.running(), 0);
     cluster.kill(killed.id());

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A test that is sensitive to delays takes the lock {@code processors} exclusively, so that it runs
  * alone.
  */
-@DisplayName("A program that a member runs while it leads")
+@DisplayName("The supervised program that election run starts on the leader")
 @Tag("thorough")
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(
@@ -63,8 +63,8 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "The leader's program writes to standard output, gets an empty input, and its exit status"
-          + " becomes the command's exit status")
+      "election run forwards the standard output of the supervised program, and exits with the"
+          + " program's exit status")
   void passesOn() throws Exception {
     ElectionImage.Result result =
         run("echo $ELECTION_ID $ELECTION_GROUP $ELECTION_TERM; cat; exit 7");
@@ -81,8 +81,8 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "The events include the start of the leader's program with its process id, and its exit"
-          + " with its status")
+      "election run --json reports the process id when the supervised program starts, and the exit"
+          + " status when it exits")
   @ResourceLock("processors")
   void events() throws Exception {
     ElectionImage.Result result = run("true", "--json");
@@ -99,7 +99,7 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("The member exits with status 127 if the leader's program cannot be started")
+  @DisplayName("election run exits with status 127 if the supervised program cannot be started")
   void cannotStart() throws Exception {
     member.addAll(List.of("--", folder.resolve("absent").toString()));
     ElectionImage.Result result = ElectionImage.run(member.toArray(String[]::new));
@@ -112,8 +112,8 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "With --restart, a program that exits runs again in a later term, until the member is"
-          + " terminated")
+      "election run --restart starts the supervised program again in a later term after the program"
+          + " exits")
   void restart() throws Exception {
     try (ElectionImage election = start("echo run $ELECTION_TERM", "--restart")) {
       long first = termOf(election.awaitLine(line -> line.startsWith("run ")));
@@ -126,8 +126,8 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "With --restart, a program that fails runs again after a back-off, which doubles and is"
-          + " reported")
+      "election run --restart restarts a failing program after a back-off that doubles with each"
+          + " failure")
   void backOff() throws Exception {
     try (ElectionImage election = start("echo run $ELECTION_TERM; exit 3", "--restart")) {
       for (int run = 0; run < 3; run++) {
@@ -142,8 +142,8 @@ class LeaderProgramProcessTest {
   @ParameterizedTest
   @CsvSource({"TERM, 'trap \"\" TERM; '", "INT, ''"})
   @DisplayName(
-      "On SIGTERM or SIGINT, the member terminates its program, by force if necessary, before it"
-          + " exits")
+      "On SIGTERM or SIGINT, election run terminates the supervised program, forcibly if necessary,"
+          + " before exiting")
   @ResourceLock("processors")
   void endsWithTheMember(String signal, String trap) throws Exception {
     String script = trap + "echo pid $$; while :; do sleep 1; done";
@@ -158,8 +158,8 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "If the supervisor process is killed, the member terminates the program and exits with"
-          + " status 1")
+      "If the supervisor process is killed, election run terminates the supervised program and"
+          + " exits with status 1")
   void supervisorKilled() throws Exception {
     try (ElectionImage election = start("exec sleep 1000", "--json")) {
       // Wait for this event, because until then the member does not have the id of the process that
@@ -175,8 +175,8 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "If the supervisor process is paused, the member terminates both the program and the"
-          + " supervisor when it exits")
+      "When election run exits, it terminates both the supervised program and the supervisor"
+          + " process, even if the supervisor is paused")
   void supervisorStopped() throws Exception {
     try (ElectionImage election = start("exec sleep 1000", "--json", "--grace", "100ms")) {
       String started = election.awaitLine(line -> line.contains(EventKind.PROGRAM_STARTED.word()));
@@ -193,8 +193,8 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "A member that runs a program listens on only one TCP port, and its child processes listen"
-          + " on none")
+      "election run listens on only one TCP port even when it supervises a program, counting the"
+          + " ports of its child processes")
   void noOtherPort() throws Exception {
     try (ElectionImage election = start("exec sleep 1000", "--json")) {
       election.awaitLine(line -> line.contains(EventKind.PROGRAM_STARTED.word()));
@@ -206,8 +206,8 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "With --json, the events and the program's output share standard output without mixing"
-          + " within a line")
+      "election run --json never mixes an event and the supervised program's output in the same"
+          + " line")
   void wholeLines() throws Exception {
     String script = "echo '{\"own\":1}'; printf '{\"half\":'; sleep 0.2; printf '2}'";
     List<String> output = run(script, "--json").output();
@@ -224,7 +224,8 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "The leader's program inherits environment variables whose names are not valid in a shell")
+      "The supervised program inherits environment variables even if their names are not valid in a"
+          + " shell")
   void inheritsEnvironment() throws Exception {
     member.addAll(List.of("--", "env"));
     ProcessBuilder builder = new ProcessBuilder(ElectionImage.words(member));
@@ -240,8 +241,8 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "The program runs once for each group that the member leads, and its exit in one group does"
-          + " not affect the other group")
+      "election run starts one instance of the program for each group that it leads, and the exit"
+          + " of one instance does not affect the others")
   void oncePerGroup() throws Exception {
     String script = "echo run $ELECTION_GROUP; test $ELECTION_GROUP = x || exec sleep 1000";
     try (ElectionImage election = start(script, "--group", "x", "--group=y", "--restart")) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A program that a member runs on an unusual system")
+@DisplayName("A supervised program on unusually configured systems")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class LeaderProgramSystemProcessTest {
@@ -54,8 +54,8 @@ class LeaderProgramSystemProcessTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "C", "xx_XX.UTF-8"})
   @DisplayName(
-      "Non-ASCII arguments of the leader's program and non-ASCII paths arrive unchanged in any"
-          + " locale")
+      "election run preserves non-ASCII characters in program arguments and paths, regardless of"
+          + " the locale")
   void locale(String locale) throws Exception {
     List<String> member = member("state-" + NAME);
     member.addAll(
@@ -115,8 +115,8 @@ class LeaderProgramSystemProcessTest {
 
   @Test
   @DisplayName(
-      "The leader's program inherits JAVA_TOOL_OPTIONS and similar variables, but the command's"
-          + " own JVMs ignore them")
+      "The supervised program inherits JAVA_TOOL_OPTIONS and similar variables, but the JVMs of"
+          + " election run ignore them")
   void javaOptions() throws Exception {
     Map<String, String> options =
         Map.of(
@@ -140,7 +140,8 @@ class LeaderProgramSystemProcessTest {
 
   @Test
   @DisplayName(
-      "As process 1 of a container, the command leaves no zombie processes of the leader's program")
+      "When election run is PID 1 of a container, orphaned children of the supervised program do"
+          + " not remain as zombies")
   void reaps() throws Exception {
     requireNamespaces();
     List<String> member = member("state");
@@ -156,8 +157,8 @@ class LeaderProgramSystemProcessTest {
   @ParameterizedTest
   @ValueSource(strings = {"chmod 4755", "setcap cap_net_raw+ep"})
   @DisplayName(
-      "The command terminates a child of the program even if /proc hides that child because it"
-          + " has extra privileges")
+      "election run terminates a privileged child process of the supervised program even if /proc"
+          + " hides that child")
   void endsHiddenChild(String rights) throws Exception {
     requireNamespaces();
     // The member can still signal this child. The child would be out of reach only if its real ids
@@ -174,8 +175,8 @@ class LeaderProgramSystemProcessTest {
 
   @Test
   @DisplayName(
-      "If a child of the program has switched to another user and survives, the command does not"
-          + " report the program as ended")
+      "election run does not report the supervised program as ended while a child process that"
+          + " switched to another user is still alive")
   void neverForgetsHiddenChild() throws Exception {
     requireNamespaces();
     ElectionImage.Result result = hidden("", memberWithForeignChild());
@@ -189,8 +190,8 @@ class LeaderProgramSystemProcessTest {
 
   @Test
   @DisplayName(
-      "With a control group, the command terminates a child of the program that has switched to"
-          + " another user")
+      "With a cgroup, election run terminates a child process of the supervised program even if the"
+          + " child has switched to another user")
   void endsForeignChild() throws Exception {
     requireNamespaces();
     ElectionImage.Result result = hidden(DELEGATION, memberWithForeignChild());

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The command's image with a list of pods")
+@DisplayName("Replicas that discover each other through the Kubernetes API")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 @Tag("thorough")
 class PodsProcessTest {
@@ -69,7 +69,7 @@ class PodsProcessTest {
 
   @Test
   @DisplayName(
-      "Replicas from a list of pods elect a leader, appear by pod name in the status, and fail"
+      "Replicas that discover each other through the Kubernetes API elect a leader, and can fail"
           + " over while the API server is down")
   void elects() throws Exception {
     for (int pod = 1; pod <= 3; pod++) {
@@ -113,7 +113,9 @@ class PodsProcessTest {
   }
 
   @Test
-  @DisplayName("The command refuses a Kubernetes replica list outside a pod, or without a port")
+  @DisplayName(
+      "The election command rejects --replicas kubernetes:... if it runs outside a pod or if the"
+          + " port is missing")
   void refuses() throws Exception {
     for (String subcommand : List.of("run", "status")) {
       ProcessBuilder builder =

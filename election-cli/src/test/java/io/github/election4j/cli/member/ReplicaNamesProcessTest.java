@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Each case runs in its own process, because a JVM reads the location of its hosts file and its DNS
  * cache times only once.
  */
-@DisplayName("The command with DNS names in its replica list")
+@DisplayName("DNS names in the --replicas option")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "reads the host name from /proc")
 @Tag("thorough")
 class ReplicaNamesProcessTest {
@@ -97,8 +97,8 @@ class ReplicaNamesProcessTest {
         "status --all --replicas east:1,west:1"
       })
   @DisplayName(
-      "The command exits with status 2 if the names in the replica list are unknown or resolve to"
-          + " unsuitable addresses")
+      "The election command exits with status 2 if a DNS name in --replicas is unknown or resolves"
+          + " to an unsuitable address")
   void refuses(String line) throws Exception {
     Result result = election("", line);
 
@@ -108,7 +108,9 @@ class ReplicaNamesProcessTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"run --replica-address 127.0.0.1", "status --all"})
-  @DisplayName("The command refuses a replica list that consists of the machine's own host name")
+  @DisplayName(
+      "The election command rejects a --replicas list that contains only the machine's own host"
+          + " name")
   void ownHostName(String line) throws Exception {
     Result result = election("", "%s --replicas %s.example:1".formatted(line, hostName));
 
@@ -120,7 +122,7 @@ class ReplicaNamesProcessTest {
 
   @Test
   @DisplayName(
-      "election status warns if the name of the replicas resolves to a single loopback address")
+      "election status warns if the DNS name in --replicas resolves to a single loopback address")
   void warns() throws Exception {
     String list = "west:" + FreePorts.next();
     Result result = election("", "status --all --replicas " + list);
@@ -139,15 +141,16 @@ class ReplicaNamesProcessTest {
     "-Dsun.net.inetaddr.stale.ttl=10, east:1, 51s"
   })
   @DisplayName(
-      "election run accepts deliberate loopback addresses, and includes the JVM's DNS cache time"
-          + " in the default staleness")
+      "The default of replica-staleness allows for the JVM's DNS cache time, and is zero for"
+          + " localhost")
   void defaultStaleness(String javaOptions, String replicas, String expected) throws Exception {
     assertEquals(expected, staleness(election(javaOptions, "run --check --replicas " + replicas)));
   }
 
   @Test
   @DisplayName(
-      "A staleness below the DNS cache time is raised with a warning, except for localhost")
+      "If replica-staleness is shorter than the JVM's DNS cache time, it is raised with a warning,"
+          + " except for localhost")
   void raisedStaleness() throws Exception {
     String line = "run --check --replica-staleness 0ms --replicas ";
     Result raised = election("", line + "east:1");
@@ -163,8 +166,8 @@ class ReplicaNamesProcessTest {
   @Test
   @EnabledIf(value = "hasIpv6", disabledReason = "needs the address ::1")
   @DisplayName(
-      "A replica with an IPv6 address uses the IPv6 addresses of a dual-stack name, and text"
-          + " output has its address instead of its id")
+      "A replica with an IPv6 address becomes the leader although the DNS name in --replicas"
+          + " resolves to both IPv4 and IPv6 addresses")
   void dualStack() throws Exception {
     int port = FreePorts.next();
     String list = "--replicas both:" + port;

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** These tests start no member. {@code RunProcessTest} starts a member with an options file. */
-@DisplayName("election run --config FILE --check")
+@DisplayName("The validation of an options file by election run --check")
 class RunConfigTest {
 
   private static final Path PAGE = Path.of("..", "module-info-docs", "reference/command.md");
@@ -61,8 +61,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "run --check prints the effective settings and the source of each value, and creates no"
-          + " state directory")
+      "election run --check prints the effective settings and the source of each value, and does"
+          + " not create the state directory")
   void listsSettings() throws Exception {
     Path state = folder.resolve("state");
     Files.writeString(
@@ -83,8 +83,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "run --check reports all errors of an options file at once, in order and with their line"
-          + " numbers")
+      "election run --check reports all errors of an options file at once, in order and with their"
+          + " line numbers")
   void reportsAllFaults() throws Exception {
     Files.writeString(
         file,
@@ -105,7 +105,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "Every key of the options file is in the table of settings or is documented in command.md")
+      "Every option of election run is either listed in the settings table or documented in"
+          + " command.md")
   void isDocumented() throws Exception {
     Matcher sentence = OWN_KEYS.matcher(Files.readString(PAGE));
     assertTrue(sentence.find());
@@ -126,7 +127,7 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("run --check accepts the manual's options files for systemd and Kubernetes")
+  @DisplayName("election run --check accepts the manual's options files for systemd and Kubernetes")
   void acceptsThePage() throws Exception {
     Path examples = Path.of("..", "module-info-docs", "examples");
     Matcher configMap =
@@ -162,8 +163,8 @@ class RunConfigTest {
         "expect = 3 discover = web:1"
       })
   @DisplayName(
-      "run --check reports the error in a malformed entry, such as a path with quotes, a tilde, a"
-          + " variable or a trailing comment")
+      "election run --check explains a malformed entry of an options file, such as a path with"
+          + " quotes, a tilde or a trailing comment")
   void namesOtherForms(String line) throws Exception {
     Files.writeString(file, line + "\n");
     assertEquals(2, check(Map.of(), "--id", "a"));
@@ -173,8 +174,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "run --check accepts a file with a byte order mark, CRLF and non-breaking spaces, and"
-          + " prints absolute paths")
+      "election run --check accepts an options file with a byte order mark, CRLF line endings and"
+          + " non-breaking spaces")
   void readsOrdinaryFiles() throws Exception {
     Files.writeString(
         file,
@@ -187,7 +188,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "run --check refuses a file that is not an options file, without printing its content")
+      "election run --check refuses a file that is not an options file, without printing its"
+          + " content")
   void keepsSecrets() throws Exception {
     Files.writeString(file, "SECRET0000000\n".repeat(3) + "s3\ns4\ns5\ns6\ns7\ns8\n");
     assertEquals(2, check(Map.of(), "--id", "a"));
@@ -200,15 +202,14 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "run --check accepts a grace period of 15 minutes, including the library settings that are"
-          + " derived from it")
+      "election run --check accepts a grace period of 15 minutes for the supervised program")
   void longestGrace() throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = votes\ngrace = 15m\n");
     assertEquals(0, check(Map.of(), "--id", "a", "--", "job"), messages::toString);
   }
 
   @Test
-  @DisplayName("run --check warns, but succeeds, if allow-admin is tls while TLS is off")
+  @DisplayName("election run --check warns, but succeeds, if allow-admin is tls while TLS is off")
   void adminWithoutTls() throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = votes\nallow-admin = tls\n");
     assertEquals(0, check(Map.of(), "--id", "a"));
@@ -247,8 +248,8 @@ class RunConfigTest {
         "state = /v¶member = a=http://h:1 | 2"
       })
   @DisplayName(
-      "run --check refuses an entry that would be misread, and reports its line number and the"
-          + " expected form")
+      "election run --check rejects an options file entry that would be misinterpreted, and reports"
+          + " its line number and the expected format")
   void refusesMisreadings(String text, int line) throws Exception {
     Files.writeString(file, text.replace('¶', '\n'));
     assertEquals(2, check(Map.of(), "--id", "a"));
@@ -260,7 +261,8 @@ class RunConfigTest {
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the backslash is the separator there")
   @DisplayName(
-      "run --check refuses a Windows-style path with an escaped backslash on other systems")
+      "On systems other than Windows, election run --check rejects a Windows-style path with an"
+          + " escaped backslash")
   void refusesBackslash() throws Exception {
     refusesMisreadings("state = .\\\\temp", 1);
   }
@@ -269,8 +271,8 @@ class RunConfigTest {
   @ValueSource(strings = {"/d/%D0%BA%D0%BE", "/srv/a{b}", "/srv/a\\x2db", "/srv/100%/v"})
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the backslash is the separator there")
   @DisplayName(
-      "run --check accepts ordinary paths with percent signs, braces or backslashes, in a file"
-          + " and as an option")
+      "election run --check accepts ordinary paths with percent signs, braces or backslashes, in a"
+          + " file and as an option")
   void unusualPaths(String path) throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = " + path.replace("\\", "\\\\"));
 
@@ -282,8 +284,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "A member list with a comma after its only member is refused in a file, in a variable and"
-          + " in an option")
+      "A member list that consists of one member and a trailing comma is rejected, whether it comes"
+          + " from a file, a variable or an option")
   void cutList() throws Exception {
     Files.writeString(file, "state = v\nmember = a=127.0.0.1:1,\n");
 
@@ -295,7 +297,9 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("run --check warns about an environment variable that only the library reads")
+  @DisplayName(
+      "election run --check warns about an environment variable, such as ELECTION_ALLOW_ADMIN, that"
+          + " the library reads but the command ignores")
   void unreadVariable() throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = v\n");
 
@@ -306,8 +310,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "If a key in the options file is another spelling of a setting, run --check suggests the"
-          + " correct key")
+      "election run --check suggests the correct key if an options file uses a different spelling,"
+          + " such as tls.cert for tls-cert")
   void otherNames() throws Exception {
     Files.writeString(file, "heartbeatInterval = 50ms\ntls.cert = a.pem\nALLOW_ADMIN = none\n");
 
@@ -321,7 +325,8 @@ class RunConfigTest {
   @ParameterizedTest
   @ValueSource(strings = {"0", "0ms", "0s", "never"})
   @DisplayName(
-      "--yield-after 0 or never on the command line overrides the value in the options file")
+      "A --yield-after value of 0 or 'never' on the command line overrides the value in the options"
+          + " file")
   void neverYields(String never) throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = 100%free/a%20b\nyield-after = 1ms\n");
     assertEquals(0, check(Map.of(), "--id", "a", "--yield-after", never), messages::toString);
@@ -340,7 +345,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "run --check combines the keys group and groups, and warns that ELECTION_GROUP is not used")
+      "election run --check merges the 'group' and 'groups' entries of an options file, and warns"
+          + " that ELECTION_GROUP is ignored")
   void groupWithGroups() throws Exception {
     Path groups = Files.writeString(folder.resolve("groups.txt"), "g1\ng2\n");
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = v\ngroup = web\ngroups = " + groups);
@@ -353,8 +359,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "If run --check refuses a state path, it also reports that a directory with that literal"
-          + " name exists")
+      "If election run --check rejects the path of the state directory but that directory exists,"
+          + " it advises moving the directory")
   void namesExistingState() throws Exception {
     Path literal = Files.createDirectory(folder.resolve("\"q\""));
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = " + literal);
@@ -369,7 +375,9 @@ class RunConfigTest {
 
   @ParameterizedTest
   @MethodSource("repeatedParts")
-  @DisplayName("run --check refuses a very long invalid line without a stack overflow")
+  @DisplayName(
+      "election run --check rejects a very long invalid line in an options file without a stack"
+          + " overflow")
   void longLines(String part) throws Exception {
     assertRefusesLinesWith(part.repeat(20_000));
   }
@@ -381,7 +389,9 @@ class RunConfigTest {
   @ParameterizedTest
   @MethodSource("repeatedParts")
   @Tag("thorough")
-  @DisplayName("run --check refuses an invalid line of nearly 1 MiB within the test's timeout")
+  @DisplayName(
+      "election run --check rejects an invalid line of up to 1 MB in an options file without taking"
+          + " quadratic time")
   void hugeLines(String part) throws Exception {
     assertRefusesLinesWith(part.repeat(500_000));
   }

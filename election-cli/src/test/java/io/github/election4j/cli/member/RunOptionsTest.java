@@ -26,8 +26,8 @@ class RunOptionsTest {
 
   @Test
   @DisplayName(
-      "Everything after -- is the leader's program with its arguments, even words that look like"
-          + " options")
+      "election run treats all arguments after -- as the supervised program's command line, even"
+          + " those that look like options")
   void program() throws UsageException {
     LeaderProgram.Plan plan = read("--", "job", "--grace", "--", "x y").orElseThrow();
     assertEquals(List.of("job", "--grace", "--", "x y"), plan.program());
@@ -47,8 +47,8 @@ class RunOptionsTest {
     "--timing wide --stretch-up-to 9s, 9000"
   })
   @DisplayName(
-      "The timeouts stretch up to 2 s by default, do not stretch with --timing or --lease, and"
-          + " follow --stretch-up-to if it is given")
+      "The limit for adaptive timeouts is --stretch-up-to or 2 s by default, and --timing or"
+          + " --lease alone keeps the timeouts fixed")
   void ceiling(String options, long millis) throws UsageException {
     String words = "--id a --member a=127.0.0.1:1 --state unused " + options;
     Arguments arguments = RunOptions.all().parse(List.of(words.split(" ")), Map.of());

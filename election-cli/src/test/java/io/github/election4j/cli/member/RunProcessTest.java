@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A test that is sensitive to delays takes the lock {@code processors} exclusively, so that it runs
  * alone.
  */
-@DisplayName("A member run by the command")
+@DisplayName("A member started by election run")
 @Tag("thorough")
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(
@@ -86,7 +86,8 @@ class RunProcessTest {
 
   @Test
   @DisplayName(
-      "election run warns if the state directory has records, but none for any of the given groups")
+      "election run warns if the state directory contains state only for groups other than the"
+          + " requested groups")
   void warnsOfMistypedGroup() throws Exception {
     assertEquals(List.of(), warningsOfGroups("--group", "nightly"));
     assertEquals(List.of(), warningsOfGroups("--group", "added", "--group", "nightly"));
@@ -140,7 +141,8 @@ class RunProcessTest {
 
   @Test
   @DisplayName(
-      "election run fails if its address is in use, and listens at another address with --bind")
+      "election run fails if the member's address is in use, but starts if --bind specifies a free"
+          + " address")
   void listensElsewhere() throws Exception {
     String bind = FreePorts.nextAddress();
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -183,7 +185,7 @@ class RunProcessTest {
 
   @Test
   @DisplayName(
-      "election run takes the options that are not on the command line from the --config file,"
+      "election run reads options that are absent from the command line from the --config file,"
           + " with or without --check")
   void takesAFile() throws Exception {
     int option = arguments.indexOf("--member");
@@ -214,7 +216,8 @@ class RunProcessTest {
   }
 
   @Test
-  @DisplayName("A member that is killed and restarted leads a higher term than before")
+  @DisplayName(
+      "A sole member that is killed and restarted becomes the leader in a higher term than before")
   void remembersTheTerm() throws Exception {
     long first = runUntilItLeads();
     long second = runUntilItLeads();

@@ -39,8 +39,8 @@ class RunReplicasProcessTest {
 
   @Test
   @DisplayName(
-      "A replica uses a free address of the list as its id, and on SIGTERM the program moves to"
-          + " the only other replica")
+      "With two replicas, the supervised program moves to the other replica when the leader"
+          + " receives SIGTERM")
   void leavesGracefully() throws Exception {
     List<String> addresses = List.of(FreePorts.nextAddress(), FreePorts.nextAddress());
     String list = String.join(",", addresses);

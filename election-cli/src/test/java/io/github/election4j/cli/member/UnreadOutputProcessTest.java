@@ -46,7 +46,7 @@ class UnreadOutputProcessTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName(
-      "A member whose output nobody reads keeps leading, answers requests, and exits with status"
+      "A member whose output is blocked remains the leader, answers requests, and exits with status"
           + " 0 on SIGTERM")
   void leadsOn(Unread unread) throws Exception {
     try (ElectionImage election = start(unread, List.of("--json"))) {
@@ -67,7 +67,8 @@ class UnreadOutputProcessTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName(
-      "A member whose output nobody reads exits with status 1 when it cannot write its record")
+      "A member that cannot write to its state directory exits with status 1, even if its output is"
+          + " blocked")
   void fails(Unread unread) throws Exception {
     try (ElectionImage election = start(unread, List.of())) {
       awaitLeader();
@@ -84,7 +85,8 @@ class UnreadOutputProcessTest {
 
   @Test
   @DisplayName(
-      "On SIGTERM, a member whose output nobody reads terminates its program and then exits")
+      "On SIGTERM, a member terminates the supervised program and exits, even if its output is"
+          + " blocked")
   void endsItsProgram() throws Exception {
     Path note = folder.resolve("note");
     List<String> program =

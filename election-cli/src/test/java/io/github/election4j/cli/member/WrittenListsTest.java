@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A list in an option, a variable or the options file")
+@DisplayName("The syntax of lists in options, environment variables and the options file")
 class WrittenListsTest {
 
   @TempDir Path folder;
@@ -45,8 +45,8 @@ class WrittenListsTest {
   @ValueSource(
       strings = {"%s,%s,", "%s %s", "%s\n%s", "%s\u00a0%s", "'%s, %s'", "[\"%s\", \"%s\"]"})
   @DisplayName(
-      "A list in an option, a variable or the options file may have the same separators and"
-          + " quotes that the builder accepts")
+      "Lists in options, environment variables and the options file accept commas, white space,"
+          + " quotes and brackets")
   void forms(String form) throws IOException, UsageException {
     for (Arguments given :
         sources("replicas", "ELECTION_REPLICAS", form.formatted("[::1]:1", "127.0.0.1:2"))) {

@@ -25,12 +25,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The report on a cluster")
+@DisplayName("The cluster report of election status")
 class ClusterReportTest {
 
   @Test
   @DisplayName(
-      "The status report identifies the active leader if a majority of the voters agrees on it")
+      "election status reports the active leader if a majority of the voters agrees on that leader")
   void findsTheLeader() {
     ClusterReport report =
         new ClusterReport(
@@ -41,8 +41,7 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName(
-      "The status report in JSON contains the leader, the term and the state of each member")
+  @DisplayName("election status --json prints the leader, the term and the state of each member")
   void writesJson() {
     ClusterReport report =
         new ClusterReport(List.of(Answers.leader("a", 4), Answers.unreachable("c")));
@@ -59,7 +58,8 @@ class ClusterReportTest {
 
   @Test
   @DisplayName(
-      "The status report has no leader if only a minority agrees on the leader and its term")
+      "election status does not report a leader if only a minority of the voters agrees on the"
+          + " leader and its term")
   void wantsAMajority() {
     ClusterReport report =
         new ClusterReport(
@@ -73,8 +73,8 @@ class ClusterReportTest {
 
   @Test
   @DisplayName(
-      "The status report requires a majority of all voters in the leader's configuration,"
-          + " including voters that were not queried")
+      "election status reports a leader only if a majority of all configured voters confirms it,"
+          + " not just a majority of the queried members")
   void countsVoters() {
     ClusterReport report =
         new ClusterReport(List.of(Answers.leader("a", 4), Answers.follower("x", 4, "a")));
@@ -82,7 +82,9 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("The status report has no leader if no member is an active leader")
+  @DisplayName(
+      "election status does not report a leader if none of the reachable members is an active"
+          + " leader")
   void wantsAnActiveLeader() {
     ClusterReport report =
         new ClusterReport(
@@ -96,7 +98,7 @@ class ClusterReportTest {
 
   @Test
   @DisplayName(
-      "During a hand-over, the status report prints the job that the leader waits for, and does"
+      "During a hand-over, election status prints the job that the leader is waiting for, and does"
           + " not list the leader as ineligible")
   void handOver() {
     MemberAnswer plain = Answers.answer("a", MemberRole.LEADER, 4, "a", 0);
@@ -125,8 +127,8 @@ class ClusterReportTest {
 
   @Test
   @DisplayName(
-      "If no member replies, the status report leaves the leader unknown and prints each remedy"
-          + " once")
+      "If no member replies, election status reports the leader as unknown and prints the same"
+          + " advice only once")
   void noneReachable() {
     ClusterReport report =
         new ClusterReport(List.of(Answers.unreachable("a"), Answers.unreachable("c")));
@@ -135,8 +137,8 @@ class ClusterReportTest {
 
   @Test
   @DisplayName(
-      "The status report uses the later term if the replies are from before and after a leader"
-          + " change")
+      "election status reports the leader of the later term if it receives replies from before and"
+          + " after a leader change")
   void takesTheLaterTerm() {
     ClusterReport report =
         new ClusterReport(
@@ -149,7 +151,7 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("The status report prints the lease of a sole voter as unlimited")
+  @DisplayName("election status prints the lease of a sole voter as unlimited")
   void hasNoEnd() {
     MemberAnswer sole =
         Answers.answer("a", MemberRole.LEADER, 4, "a", WireLimits.MAX_PROMISE_NANOS);
@@ -160,8 +162,8 @@ class ClusterReportTest {
 
   @Test
   @DisplayName(
-      "The status report does not count a voter toward the majority if the leader reports that"
-          + " this voter has lost its vote")
+      "election status does not count a voter toward the majority if the leader reports that the"
+          + " voter's disk was wiped")
   void countsVotesThatCount() {
     MemberAnswer a = Answers.leader("a", 4);
     MemberAnswer claim =
@@ -205,8 +207,8 @@ class ClusterReportTest {
 
   @Test
   @DisplayName(
-      "The status report prints the current timeouts once for all members that have the same"
-          + " values")
+      "election status prints the current timeouts only once for members that have the same"
+          + " timeouts")
   void showsTimes() {
     ClusterReport report =
         new ClusterReport(
@@ -230,8 +232,8 @@ class ClusterReportTest {
 
   @Test
   @DisplayName(
-      "The status report includes a member's cautions even without a leader, and even if the kind"
-          + " of caution is unknown")
+      "election status prints a member's warning even if there is no leader and the type of the"
+          + " warning is unknown")
   void unknownCaution() {
     PeersReply peers = new PeersReply("b", Optional.empty(), List.of(), Map.of("caution-new", 1L));
     ClusterReport report = new ClusterReport(List.of(Answers.follower("b", 4, "a").with(peers)));
@@ -240,7 +242,7 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("The status report marks a member that is not eligible, and gives the reason")
+  @DisplayName("election status marks a member that is not eligible to lead, and prints the reason")
   void notEligible() {
     MemberAnswer b = Answers.answer("b", MemberRole.FOLLOWER, 4, "a", 0);
     Map<String, Long> counters = Map.of("not-eligible-task-hangs", 1L);

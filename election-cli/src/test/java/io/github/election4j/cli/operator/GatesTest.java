@@ -35,7 +35,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("status --all, health and resign against real members of several groups")
+@DisplayName(
+    "election status --all, election health and election resign against running members of several"
+        + " groups")
 @Tag("thorough")
 class GatesTest {
 
@@ -98,8 +100,8 @@ class GatesTest {
 
   @Test
   @DisplayName(
-      "election status finds all members from one address, and with --all it fails and reports a"
-          + " voter that is down")
+      "election status --all fails and reports a voter that is down, although election status"
+          + " without --all succeeds")
   void voterIsDown() throws Exception {
     startAll();
     await(0, "a", "status" + ALL);
@@ -116,8 +118,8 @@ class GatesTest {
 
   @Test
   @DisplayName(
-      "status --all warns about an initial member that could bootstrap a second cluster, until"
-          + " that member is restarted as joining")
+      "election status --all warns if a member's initial member list would let it form a second"
+          + " cluster, until it is restarted as a joining member")
   void outgrownFounder() throws Exception {
     for (String group : GROUPS) {
       members.put(
@@ -152,7 +154,7 @@ class GatesTest {
 
   @Test
   @DisplayName(
-      "A voter that has lost its disk is not ready, and status --all fails until the voter is"
+      "After a voter loses its state directory, election status --all fails until that voter is"
           + " removed and added again")
   void voterHasLostItsDisk() throws Exception {
     startAll();
@@ -186,8 +188,7 @@ class GatesTest {
 
   @Test
   @DisplayName(
-      "An observer passes health --ready but not --voter, and status --all fails while only two"
-          + " of three members vote")
+      "election health --ready succeeds for an observer, but election health --voter fails")
   void observer() throws Exception {
     startAll();
     await(0, "a", "members add c=" + addresses.get("c") + " --observer --group g");
@@ -208,7 +209,8 @@ class GatesTest {
   }
 
   @Test
-  @DisplayName("status --all fails while only the leader is eligible")
+  @DisplayName(
+      "election status --all fails while the leader is the only member that is eligible to lead")
   void nobodyElseIsEligible() throws Exception {
     startAll();
     members.get("bh").eligible(false);
@@ -223,8 +225,8 @@ class GatesTest {
 
   @Test
   @DisplayName(
-      "health --voter succeeds without a current leader, but only after the member has received a"
-          + " configuration from a leader")
+      "election health --voter succeeds for a voter without a leader, but only if the voter has"
+          + " previously received a configuration from a leader")
   void voterWithoutLeader() throws Exception {
     members.put("new", builder("a", "new", "a").start());
     await(1, "a", "health --voter --group new", "no configuration");
@@ -241,8 +243,8 @@ class GatesTest {
 
   @Test
   @DisplayName(
-      "election resign waits for a leader, and then for the next leader even if that takes longer"
-          + " than the close timeout")
+      "election resign waits until the next leader is active, even if that takes longer than the"
+          + " member's close timeout")
   void resignWaits() throws Exception {
     addresses.keySet().retainAll(List.of("a"));
     members.put("a", builder("a", "default", "a").closeTimeout(Duration.ofMillis(100)).start());

@@ -98,8 +98,8 @@ class HealthSubcommandTest {
 
   @Test
   @DisplayName(
-      "election health reports that a member without a leader is live, and gives the reason why"
-          + " it is not ready")
+      "election health reports a member without a leader as live but not ready, and prints the"
+          + " reason")
   void noLeader() {
     try (Election member = start("a", Map.of("a", first, "b", second))) {
       assertEquals(0, health("--member", "a=" + first));
@@ -113,8 +113,8 @@ class HealthSubcommandTest {
 
   @Test
   @DisplayName(
-      "election health reports an absent or silent member as not live, and a member that refuses"
-          + " the request as live")
+      "election health reports an unreachable or unresponsive member as not live, and a member that"
+          + " rejects the request as live")
   void notLive() throws Exception {
     assertEquals(1, health("--member", "a=" + first));
     assertTrue(line().startsWith("not live: 'a': "), line());
@@ -139,8 +139,8 @@ class HealthSubcommandTest {
 
   @Test
   @DisplayName(
-      "election health reports a member as live even if ELECTION_GROUP is another group, but"
-          + " --ready needs the right group")
+      "The liveness check of election health succeeds even for the wrong group, but the --ready"
+          + " check fails")
   void groupOfTheEnvironment() {
     try (Election member = start("a", Map.of("a", first))) {
       Await.until("it leads", member::isLeader);

@@ -134,8 +134,8 @@ class ManyGroupsTest {
 
   @Test
   @DisplayName(
-      "With many groups, members replace gives the new member an equal share of the top"
-          + " priorities, even after an interruption")
+      "election members replace gives the new member the top priority in an equal share of the"
+          + " groups, even if a first attempt timed out")
   void replaces() throws Exception {
     bootstrap((id, builder) -> builder);
     String[] replace = {"replace", "c", text("d")};
@@ -156,8 +156,8 @@ class ManyGroupsTest {
 
   @Test
   @DisplayName(
-      "With many groups, members spread, add, remove and set rank the members evenly, and keep"
-          + " witnesses and explicit priorities")
+      "With many groups, election members spreads the priorities evenly, but preserves priority 0"
+          + " and explicitly set priorities")
   void keepsPriorities() throws Exception {
     Member witness = members.get("c").withPriority(0);
     bootstrap((id, builder) -> id.equals("c") ? builder.priority(0) : builder);
@@ -177,8 +177,8 @@ class ManyGroupsTest {
 
   @Test
   @DisplayName(
-      "With many groups, members replace with the same id restores the vote of a member that has"
-          + " a new disk")
+      "With many groups, election members replace can replace a member with itself to restore its"
+          + " vote after a disk loss")
   void readmits() throws Exception {
     bootstrap((id, builder) -> id.equals("c") ? builder.priority(0) : builder);
     Election.closeAll(running.get("c"));
@@ -196,8 +196,8 @@ class ManyGroupsTest {
 
   @Test
   @DisplayName(
-      "With many groups, election members reports leaders that refuse admin commands, but"
-          + " succeeds if no group needs a change")
+      "With many groups, election members fails if the leaders refuse admin commands, unless no"
+          + " group needs a change")
   void notAllowed() throws Exception {
     bootstrap((id, builder) -> builder.allowAdmin(AllowAdmin.NONE));
     assertPrints(1, "--allow-admin tls", "remove", "c");
@@ -207,8 +207,8 @@ class ManyGroupsTest {
 
   @Test
   @DisplayName(
-      "With many groups, members replace with the same id does not remove a member that still has"
-          + " its vote")
+      "With many groups, election members replace does not remove a member that is replaced with"
+          + " itself and still has its vote")
   void skipsFinishedGroups() throws Exception {
     // This minimum makes each leader refuse a removal.
     bootstrap((id, builder) -> builder.minimumQuorum(3));

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-@DisplayName("election members")
+@DisplayName("The election members subcommand")
 @Execution(ExecutionMode.CONCURRENT)
 class MembersSubcommandTest {
 
@@ -122,7 +122,8 @@ class MembersSubcommandTest {
 
   @Test
   @DisplayName(
-      "members list prints the members of the leader's configuration, as a table or as JSON")
+      "election members list prints the members of the leader's configuration, as a table or as"
+          + " JSON")
   void lists() throws Exception {
     bootstrap("a", "b", "c");
     Election leader = leader();
@@ -142,8 +143,7 @@ class MembersSubcommandTest {
 
   @Test
   @DisplayName(
-      "members add adds an observer and later promotes it to a voter, and members remove removes"
-          + " it again")
+      "election members can add an observer, promote the observer to a voter, and remove it again")
   void adds() throws Exception {
     bootstrap("a", "b", "c");
     join("d");
@@ -177,8 +177,8 @@ class MembersSubcommandTest {
 
   @Test
   @DisplayName(
-      "members remove can remove the leader, which hands over the leadership and becomes an"
-          + " observer")
+      "election members remove can remove the leader, which hands over the leadership and becomes"
+          + " an observer")
   void removesTheLeader() throws Exception {
     bootstrap("a", "b", "c");
     Election old = leader();
@@ -192,8 +192,8 @@ class MembersSubcommandTest {
 
   @Test
   @DisplayName(
-      "members replace gives the new member the priority of the old member, even if both have the"
-          + " same id")
+      "election members replace assigns the old member's priority to the new member, even if both"
+          + " have the same id")
   void replaces() throws Exception {
     bootstrap("a", "b", "c");
     join("d");
@@ -213,8 +213,8 @@ class MembersSubcommandTest {
 
   @Test
   @DisplayName(
-      "members set changes the cluster to exactly the given members and addresses, and a moved"
-          + " member keeps its vote")
+      "election members set replaces the member list with the given list, and a member whose"
+          + " address changes remains a voter")
   void sets() throws Exception {
     bootstrap("a", "b", "c");
     Election leader = leader();
@@ -235,7 +235,7 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("members move changes the address of one member and nothing else")
+  @DisplayName("election members move changes the address of one member and nothing else")
   void moves() throws Exception {
     bootstrap("a", "b", "c");
     Election leader = leader();
@@ -272,8 +272,8 @@ class MembersSubcommandTest {
 
   @Test
   @DisplayName(
-      "election members does not request a removal that would have to wait for an unreachable"
-          + " voter")
+      "election members does not request the removal of a voter if the remaining voters could not"
+          + " form a reachable majority")
   void keepsMajority() throws Exception {
     bootstrapLedByA();
     running.get("b").close();
@@ -296,8 +296,8 @@ class MembersSubcommandTest {
   @Test
   @Tag("real-time")
   @DisplayName(
-      "members replace requests the removal of a healthy voter only after the replacement has"
-          + " become a voter")
+      "election members replace requests the removal of a healthy voter only after the replacement"
+          + " has become a voter")
   void addsFirst() throws Exception {
     bootstrapLedByA();
     awaitRefusal("replacement is down", "replace", "c", text("d"));
@@ -311,7 +311,9 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("election members withdraws a removal that the leader has not finished in time")
+  @DisplayName(
+      "election members withdraws a request to remove a member if the leader does not complete the"
+          + " removal before the timeout")
   void withdraws() throws Exception {
     bootstrapLedByA();
     awaitRefusal("withdrawn", "remove", "a");
@@ -393,8 +395,8 @@ class MembersSubcommandTest {
 
   @Test
   @DisplayName(
-      "Members that allow no admin commands refuse membership changes, but still answer members"
-          + " list")
+      "If admin commands are disabled, membership changes are refused, but election members list"
+          + " still succeeds")
   void notAllowed() throws Exception {
     allowAdmin = AllowAdmin.NONE;
     bootstrap("a", "b", "c");
@@ -411,8 +413,8 @@ class MembersSubcommandTest {
 
   @Test
   @DisplayName(
-      "Without a leader, election members exits with status 1, and members list prints the"
-          + " configuration of a reachable member")
+      "Without a leader, election members exits with status 1, but its list action still prints a"
+          + " reachable member's configuration")
   void noLeader() throws Exception {
     bootstrap("a");
     assertEquals(1, run("list"));

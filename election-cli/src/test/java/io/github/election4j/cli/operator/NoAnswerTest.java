@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("The command's report of a member that does not reply")
+@DisplayName("The error message for a member that does not reply")
 class NoAnswerTest {
 
   static Stream<Arguments> failures() {
@@ -41,8 +41,8 @@ class NoAnswerTest {
   @ParameterizedTest
   @MethodSource("failures")
   @DisplayName(
-      "The report of a failed call includes a remedy that depends on the type of the exception or"
-          + " of its cause")
+      "The error message for a failed request includes advice that depends on the type of the"
+          + " exception or of its cause")
   void remedies(IOException failure, String entry) {
     String remedy = Client.NoAnswer.of(failure, false).remedy().orElseThrow();
     assertWording("no answer: " + entry, remedy);
@@ -53,16 +53,16 @@ class NoAnswerTest {
 
   @Test
   @DisplayName(
-      "The report of a failed call contains only the reason if no remedy is known for the"
-          + " exception")
+      "The error message for a failed request contains only the exception's message if there is no"
+          + " advice for that exception")
   void reasons() {
     assertEquals("broken", Client.NoAnswer.of(new IOException("broken"), false).sentence());
   }
 
   @Test
   @DisplayName(
-      "If the address of a member is unknown, the report advises the operator to add it with"
-          + " --member")
+      "If a member's address is unknown, the error message advises the operator to specify the"
+          + " address with --member")
   void noAddress() throws InterruptedException {
     Client client =
         new Client(
@@ -77,7 +77,7 @@ class NoAnswerTest {
   }
 
   @Test
-  @DisplayName("A longer --timeout also gives the search for the leader more time")
+  @DisplayName("A longer --timeout also lengthens the timeout for finding the leader")
   void searchGrowsWithTimeout() {
     assertEquals(
         List.of(1L, 2L, 10L), Stream.of(1, 15, 80).map(NoAnswerTest::searchSeconds).toList());

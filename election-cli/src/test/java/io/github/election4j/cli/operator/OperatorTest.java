@@ -34,7 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@DisplayName("election resign, transfer and reset")
+@DisplayName("The admin subcommands resign, transfer and reset")
 @Execution(ExecutionMode.CONCURRENT)
 class OperatorTest {
 
@@ -69,7 +69,7 @@ class OperatorTest {
 
   @Test
   @DisplayName(
-      "A member carries out election resign and election reset, and the command prints the result")
+      "election resign and election reset succeed against a running member and print the result")
   void done() throws Exception {
     try (Election election = start(AllowAdmin.LOOPBACK)) {
       long term = election.status().term();
@@ -114,8 +114,8 @@ class OperatorTest {
       value = AllowAdmin.class,
       names = {"NONE", "TLS"})
   @DisplayName(
-      "An admin command exits with status 1 and the reason if the member does not allow admin"
-          + " commands from this client")
+      "An admin command prints the reason and exits with status 1 if the member does not accept"
+          + " admin commands from this client")
   void refused(AllowAdmin allowAdmin) throws Exception {
     try (Election election = start(allowAdmin)) {
       long term = election.status().term();
@@ -135,7 +135,8 @@ class OperatorTest {
   }
 
   @Test
-  @DisplayName("An admin command exits with status 1 and the reason if no member is reachable")
+  @DisplayName(
+      "An admin command prints the reason and exits with status 1 if no member is reachable")
   void nobody() throws Exception {
     // Poll, because the command searches until its timeout and reports a different reason if a
     // stall ends the search.
@@ -157,8 +158,8 @@ class OperatorTest {
 
   @Test
   @DisplayName(
-      "An admin command with the wrong group prints a single message that mentions the option to"
-          + " correct")
+      "An admin command for the wrong group prints a single error message that identifies the"
+          + " option to correct")
   void otherGroup() throws Exception {
     try (Election election = start(AllowAdmin.LOOPBACK)) {
       assertEquals(1, run("resign", "--group", "other"));

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-@DisplayName("election recover")
+@DisplayName("The election recover subcommand")
 @Execution(ExecutionMode.CONCURRENT)
 class RecoverSubcommandTest {
 
@@ -81,8 +81,8 @@ class RecoverSubcommandTest {
 
   @Test
   @DisplayName(
-      "After election recover, the survivor and its new members elect a leader with a term above"
-          + " all earlier fencing tokens")
+      "After election recover, the surviving member and a new member elect a leader whose term"
+          + " exceeds all earlier terms")
   void recovers() throws Exception {
     survivor().close();
     assertEquals(0, recover("--members", "a=" + a + ",b=" + b, "--lease", "200ms"), this::messages);
@@ -112,7 +112,7 @@ class RecoverSubcommandTest {
   }
 
   @Test
-  @DisplayName("election recover --era starts the terms in the given era, and refuses the era 0")
+  @DisplayName("election recover --era N continues with terms above N * 2^40, and rejects N = 0")
   void era() throws Exception {
     survivor().close();
     assertEquals(2, recover("--members", "a=" + a, "--era", "0"));
@@ -126,8 +126,8 @@ class RecoverSubcommandTest {
 
   @Test
   @DisplayName(
-      "If a state directory has several groups, election recover requires --group or --all-groups"
-          + " and recovers those groups")
+      "If a state directory contains several groups, election recover requires --group or"
+          + " --all-groups to select the groups")
   void groups() throws Exception {
     List<ElectionBuilder> groups =
         Stream.of("mails", "orders", "sales")
@@ -170,7 +170,7 @@ class RecoverSubcommandTest {
 
   @Test
   @DisplayName(
-      "election recover refuses a missing or empty state directory, and creates nothing there")
+      "election recover rejects a missing or empty state directory, and does not create any files")
   void noState() throws Exception {
     assertEquals(1, recover("--members", "a=" + a));
     assertWording("recover: no state", messages().replace(state.toString(), "STATE"));
@@ -185,7 +185,8 @@ class RecoverSubcommandTest {
 
   @Test
   @DisplayName(
-      "election recover refuses a damaged record, and a file in place of the state directory")
+      "election recover fails if the votes file is corrupt, or if the state path is a file instead"
+          + " of a directory")
   void damaged() throws Exception {
     survivor().close();
     Files.write(state.resolve("votes"), new byte[4_096]);
@@ -200,8 +201,8 @@ class RecoverSubcommandTest {
 
   @Test
   @DisplayName(
-      "election recover refuses a member list without the owner of the state directory, and"
-          + " reports the owner's id")
+      "election recover rejects a member list that omits the member that owns the state directory,"
+          + " and reports that member's id")
   void withoutOwner() throws Exception {
     survivor().close();
     assertEquals(1, recover("--members", "b=" + b));

@@ -53,7 +53,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@DisplayName("The command and findLeader against real replicas")
+@DisplayName("The election command and findLeader() against running replicas")
 @Execution(ExecutionMode.CONCURRENT)
 class ReplicasTest {
 
@@ -139,8 +139,8 @@ class ReplicasTest {
 
   @Test
   @DisplayName(
-      "With replicas, status prints the leader's address and counters, and members list, health"
-          + " and reset succeed")
+      "The subcommands status, members list, health and reset succeed against a cluster of"
+          + " replicas")
   void led() throws Exception {
     list(4);
     start(4);
@@ -166,8 +166,8 @@ class ReplicasTest {
   @Test
   @Tag("real-time")
   @DisplayName(
-      "With replicas, findLeader returns the leader, and election transfer moves the leadership"
-          + " to the given address")
+      "In a cluster of replicas, election transfer moves the leadership to the replica at the given"
+          + " address")
   void transfers() throws Exception {
     list(3);
     start(3);
@@ -186,8 +186,8 @@ class ReplicasTest {
 
   @Test
   @DisplayName(
-      "During a bootstrap of replicas, status and findLeader report the missing address, and"
-          + " status gives no advice about disks")
+      "While a new cluster waits for a replica to start, election status and findLeader() report"
+          + " that replica's address")
   void bootstrap() throws Exception {
     list(2);
     start(1);
@@ -210,7 +210,8 @@ class ReplicasTest {
   @EnumSource(names = {"LOOPBACK", "NONE"})
   @Tag("thorough")
   @DisplayName(
-      "health --ready-or-stalled succeeds for a stalled replica, whatever the value of allow-admin")
+      "election health --ready-or-stalled succeeds for a replica that has had no leader for the"
+          + " stall timeout, regardless of allow-admin")
   void stalled(AllowAdmin allowed) {
     list(2);
     Election first = replica().allowAdmin(allowed).start();
@@ -234,8 +235,8 @@ class ReplicasTest {
 
   @Test
   @DisplayName(
-      "health --ready-or-stalled fails during the bootstrap delay, and at an address where no"
-          + " replica runs")
+      "election health --ready-or-stalled fails for a replica that is still within its bootstrap"
+          + " delay, and for an address without a replica")
   void notStalled() {
     list(2);
     running.add(replica().replicaStaleness(Duration.ofMinutes(5)).start());
@@ -247,7 +248,9 @@ class ReplicasTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("The replica-stalled counter returns to 0 when a stalled replica is closed")
+  @DisplayName(
+      "The replica-stalled counter returns to 0 when a replica that has been waiting too long for a"
+          + " leader is closed")
   void closedAfterAStall() {
     list(2);
     start(1);
@@ -263,8 +266,7 @@ class ReplicasTest {
 
   @Test
   @DisplayName(
-      "findLeader, status and health accept a DNS name as the replica list, and health finds the"
-          + " local replica")
+      "findLeader(), election status and election health accept a DNS name as the replica list")
   void byName() throws Exception {
     list(1);
     list = list.replace("127.0.0.1", "localhost");
@@ -281,8 +283,8 @@ class ReplicasTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "All groups of one process share one address of the replica list, and status --all finds"
-          + " them there")
+      "All groups of one process use the same address from the replica list, and election status"
+          + " --all finds them at that address")
   void groups() throws Exception {
     list(2);
     List<ElectionBuilder> groups =
@@ -311,8 +313,8 @@ class ReplicasTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "If a process started at an unlisted address, status and health find all its groups at its"
-          + " listed address later")
+      "election status and election health find a replica at its newly listed address, even if it"
+          + " started at a different address")
   void secondNetwork() throws Exception {
     list(3);
     start(2);
@@ -349,8 +351,8 @@ class ReplicasTest {
 
   @Test
   @DisplayName(
-      "health finds a replica whose listed address has changed while its bind address stayed the"
-          + " same")
+      "election health finds a replica whose address in the replica list has changed while its bind"
+          + " address stayed the same")
   void boundElsewhere() {
     list(1);
     List<String> first = List.of(FreePorts.nextAddress());
@@ -367,8 +369,8 @@ class ReplicasTest {
 
   @Test
   @DisplayName(
-      "The command derives a replica's hidden address from its id, and does not treat a replica's"
-          + " observer role as a lost disk")
+      "If a replica's status reply omits the addresses, the election command derives them from the"
+          + " member ids")
   void answers() throws Exception {
     list(1);
     start(1);
@@ -400,7 +402,7 @@ class ReplicasTest {
   }
 
   @Test
-  @DisplayName("findLeader refuses an invalid replica list, and quotes the list in the message")
+  @DisplayName("findLeader() refuses an invalid replica list, and quotes the list in the message")
   void invalidList() {
     for (String text : List.of("", "3", "a=127.0.0.1:1", "127.0.0.1:1,127.0.0.1:1")) {
       IllegalArgumentException refused =

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("election retire")
+@DisplayName("The election retire subcommand")
 class RetireSubcommandTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
@@ -70,8 +70,8 @@ class RetireSubcommandTest {
 
   @Test
   @DisplayName(
-      "election retire removes the given groups, reports unknown groups, and explains the effect"
-          + " on fencing tokens")
+      "election retire removes the given groups from the state directory, and reports the groups"
+          + " that it did not find")
   void given() throws Exception {
     Path file = Files.writeString(folder.resolve("groups"), "g3\ng4\ng9\n");
     assertEquals(0, retire("--group", "g2", "--groups", file.toString()), this::messages);
@@ -86,8 +86,8 @@ class RetireSubcommandTest {
 
   @Test
   @DisplayName(
-      "retire --all-except removes all other groups, but removes nothing if a group to keep has"
-          + " no record")
+      "election retire --all-except removes all groups except the given ones, but removes nothing"
+          + " if a given group is not in the state directory")
   void allExcept() throws Exception {
     assertEquals(1, retire("--all-except", "--group", "g1", "--group", "g22"));
     assertWording("retire: unknown group to keep", messages());

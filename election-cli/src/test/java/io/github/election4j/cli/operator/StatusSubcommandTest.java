@@ -63,7 +63,7 @@ class StatusSubcommandTest {
   }
 
   @Test
-  @DisplayName("status --watch exits when the reader of its output has closed the pipe")
+  @DisplayName("election status --watch exits when the reader of its output has closed the pipe")
   void endsUnread() throws Exception {
     OutputStream closed =
         new OutputStream() {
@@ -103,8 +103,8 @@ class StatusSubcommandTest {
 
   @Test
   @DisplayName(
-      "election status finds all members from one address, reports unreachable members, and"
-          + " explains why there is no leader")
+      "election status, given one member's address, reports the leader, the unreachable members, or"
+          + " the reason why there is no leader")
   void judgesTheCluster() throws Exception {
     awaitLeader();
     Await.until(
@@ -149,7 +149,8 @@ class StatusSubcommandTest {
   }
 
   @Test
-  @DisplayName("status --watch prints a line for each change while a member stops and restarts")
+  @DisplayName(
+      "election status --watch prints a line for each change while a member stops and restarts")
   void watches() throws Exception {
     awaitLeader();
     Await.until("all agree", () -> status("a") == 0 && isConfirmedBy(3));

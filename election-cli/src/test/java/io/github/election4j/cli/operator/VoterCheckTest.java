@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The condition of status --all")
+@DisplayName("The checks of election status --all")
 class VoterCheckTest {
 
   private final MemberAnswer a = Answers.leader("a", 4);
@@ -107,8 +107,8 @@ class VoterCheckTest {
         "a b c d:observer:ineligible"
       })
   @DisplayName(
-      "status --all requires no more fault tolerance than the size of the cluster and its"
-          + " witnesses allow")
+      "election status --all accepts a cluster that is as fault-tolerant as its size and its"
+          + " priority-0 members permit")
   void survivesAsFarAsPossible(String members) {
     assertEquals("", missing(cluster(members)));
   }
@@ -123,8 +123,8 @@ class VoterCheckTest {
         "a:remote b:ineligible c:remote"
       })
   @DisplayName(
-      "If a follower is ineligible, status --all fails unless another follower is known to be"
-          + " eligible")
+      "If a follower is not eligible to lead, election status --all fails unless another follower"
+          + " is known to be eligible")
   void needsSuccessor(String members) {
     String missing = missing(cluster(members));
     assertWording("--all: " + members, missing);
@@ -132,7 +132,8 @@ class VoterCheckTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a b c:observer", "a b:observer c:observer"})
-  @DisplayName("status --all fails if a cluster of three members has fewer than three voters")
+  @DisplayName(
+      "election status --all fails if a cluster of three members has fewer than three voters")
   void needsSpareVoter(String members) {
     assertWording("--all: " + members, missing(cluster(members)));
 
@@ -141,8 +142,8 @@ class VoterCheckTest {
 
   @Test
   @DisplayName(
-      "Among replicas, status --all accepts an eligible observer as a successor, because the"
-          + " leader can make it a voter")
+      "In a cluster of replicas, election status --all accepts an eligible observer as a possible"
+          + " next leader, because it can be promoted")
   void replicaMayFollow() {
     assertEquals("", missing(replicas("a b:ineligible c:ineligible d:observer")));
     assertWording("--all: ineligible replica", missing(replicas("a b:observer:ineligible")));
@@ -150,8 +151,8 @@ class VoterCheckTest {
 
   @Test
   @DisplayName(
-      "status --all fails if a member from the command line is not in the configuration, whether"
-          + " or not that member replies")
+      "election status --all fails if a member given by --member is not in the cluster's"
+          + " configuration, whether or not that member replies")
   void needsGivenMembers() {
     MemberAnswer[] two = cluster("a b");
     for (MemberAnswer removed : List.of(c, Answers.unreachable("c"))) {
@@ -164,8 +165,8 @@ class VoterCheckTest {
 
   @Test
   @DisplayName(
-      "status --all prints a caution about failures that the cluster cannot survive, and about"
-          + " what it could not check")
+      "election status --all warns if stopping one member would leave the cluster without a leader,"
+          + " or if eligibility could not be checked")
   void cautions() {
     assertEquals("", cautions("a b c:witness"));
     assertEquals("", cautions("a b c:remote"));
@@ -180,16 +181,16 @@ class VoterCheckTest {
 
   @Test
   @DisplayName(
-      "status --all succeeds if all voters follow the leader, even if a member without a vote is"
-          + " down")
+      "election status --all succeeds if all voters follow the leader, even if a non-voting member"
+          + " is down")
   void holds() {
     assertEquals("", missing(a, b, c, Answers.unreachable("d")));
   }
 
   @Test
   @DisplayName(
-      "status --all fails without a leader, or without a reply from every voter in the leader's"
-          + " configuration")
+      "election status --all fails if there is no leader, or if any voter in the leader's"
+          + " configuration has not replied")
   void needsAllVoters() {
     assertWording("--all: no leader", missing(Answers.unreachable("a"), b, c));
     assertWording("--all: not checked", missing(a, b));
@@ -197,8 +198,8 @@ class VoterCheckTest {
 
   @Test
   @DisplayName(
-      "status --all fails if a voter replies but has lost its vote, has failed, or is in an"
-          + " earlier term")
+      "election status --all fails if a configured voter reports that it is an observer, has"
+          + " failed, or is in an earlier term")
   void needsFollowers() {
     assertEquals("'c' " + MemberAnswer.LOST_VOTE, missing(a, b, as("c", MemberRole.OBSERVER, 4)));
     assertWording("--all: failed", missing(a, b, as("c", MemberRole.FAILED, 4)));
@@ -206,7 +207,8 @@ class VoterCheckTest {
   }
 
   @Test
-  @DisplayName("status --all fails during a membership change, and while a member is still joining")
+  @DisplayName(
+      "election status --all fails during a membership change, and while a member is still joining")
   void needsOneConfiguration() {
     Configuration older =
         new Configuration(
@@ -218,7 +220,8 @@ class VoterCheckTest {
   }
 
   @Test
-  @DisplayName("status --all fails if the leader or a voter reports that heartbeats do not arrive")
+  @DisplayName(
+      "election status --all fails if the leader or a voter reports that heartbeats do not arrive")
   void needsHeartbeats() {
     PeerReport.Contact never = new PeerReport.Contact(OptionalLong.empty(), OptionalLong.empty());
     PeerReport unreached = new PeerReport("c", "h:c", never, Optional.of("timed out"), false);

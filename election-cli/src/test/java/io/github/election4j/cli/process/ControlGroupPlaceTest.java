@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("The directory of this process's control group")
+@DisplayName("The lookup of the current process's cgroup directory")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "parses Linux paths")
 class ControlGroupPlaceTest {
 
@@ -34,7 +34,9 @@ class ControlGroupPlaceTest {
     "/docker/1, /docker/1, /sys/fs/cgroup",
     "/docker/1, /docker/1/below, /sys/fs/cgroup/below"
   })
-  @DisplayName("The directory of a control group is found below the mount point of its hierarchy")
+  @DisplayName(
+      "ControlGroup.place() resolves a cgroup's directory relative to the mount point of the cgroup"
+          + " hierarchy")
   void found(String root, String group, String place) {
     assertEquals(
         Optional.of(Path.of(place)),
@@ -46,7 +48,8 @@ class ControlGroupPlaceTest {
   @ParameterizedTest
   @CsvSource({"/docker/1, /docker/12", "/docker/1, /", "/, /../outside"})
   @DisplayName(
-      "No directory is found for a control group that is outside the mounted part of the hierarchy")
+      "ControlGroup.place() returns an empty result for a cgroup outside the mounted part of the"
+          + " hierarchy")
   void elsewhere(String root, String group) {
     assertEquals(
         Optional.empty(),
@@ -56,8 +59,8 @@ class ControlGroupPlaceTest {
 
   @Test
   @DisplayName(
-      "No control group is used if only version 1 is mounted, because version 1 cannot kill all"
-          + " processes at once")
+      "ControlGroup.place() returns an empty result if only cgroup v1 is mounted, because v1 cannot"
+          + " kill all processes at once")
   void versionOne() {
     assertEquals(Optional.empty(), ControlGroup.place(List.of("4:memory:/a"), List.of(VERSION_1)));
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("A control group for a program")
+@DisplayName("The Linux cgroup of a supervised program")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs control groups")
 class ControlGroupTest {
 
@@ -42,8 +42,8 @@ class ControlGroupTest {
 
   @Test
   @DisplayName(
-      "A control group is empty if the kernel reports it as empty or it was deleted, but not if"
-          + " its state is unreadable")
+      "ControlGroup.isEmpty() returns true for an unpopulated or deleted cgroup, and false if the"
+          + " cgroup's state cannot be read")
   void empty() throws Exception {
     ControlGroup group = group();
     write("cgroup.events", "populated 1\nfrozen 0\n");
@@ -58,8 +58,8 @@ class ControlGroupTest {
 
   @Test
   @DisplayName(
-      "A control group lists its processes and those of its subgroups, except processes of"
-          + " another namespace")
+      "ControlGroup.processes() includes the processes of nested cgroups, and omits the processes"
+          + " of other PID namespaces")
   void processes() throws Exception {
     ControlGroup group = group();
     write("cgroup.procs", "0\n12\n");
@@ -70,8 +70,8 @@ class ControlGroupTest {
 
   @Test
   @DisplayName(
-      "No control group is created, and no folder is left behind, where the group could not kill"
-          + " its processes")
+      "ControlGroup.makeBelow() returns an empty result and removes the new directory if it is not"
+          + " a usable cgroup")
   void incomplete() throws Exception {
     assertEquals(Optional.empty(), ControlGroup.makeBelow(folder));
     try (var left = Files.list(folder)) {
@@ -82,7 +82,8 @@ class ControlGroupTest {
 
   @Test
   @DisplayName(
-      "ControlGroup.take adds a process, and returns false if cgroup.procs cannot be written")
+      "ControlGroup.take() adds a process to the cgroup, and returns false if cgroup.procs cannot"
+          + " be written")
   void takesNobody() throws Exception {
     ControlGroup group = group();
     assertTrue(group.take(7));
@@ -93,8 +94,8 @@ class ControlGroupTest {
 
   @Test
   @DisplayName(
-      "A real control group contains the children of its processes, and kills all its processes"
-          + " at once")
+      "On a real cgroup, ControlGroup.kill() kills an added process together with its child"
+          + " process")
   void real() throws Exception {
     Optional<ControlGroup> made = ControlGroup.make();
     Assumptions.assumeTrue(made.isPresent(), "no control group can be made here");

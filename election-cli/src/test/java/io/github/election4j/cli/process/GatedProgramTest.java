@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@DisplayName("The start of a program")
+@DisplayName("The start of a supervised program by GatedProgram")
 class GatedProgramTest {
 
   private static final List<String> ARGUMENTS =
@@ -41,7 +41,8 @@ class GatedProgramTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("A started program receives its arguments unchanged, and an empty standard input")
+  @DisplayName(
+      "A supervised program receives its arguments unchanged, and its standard input is empty")
   void arguments() throws Exception {
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -56,7 +57,7 @@ class GatedProgramTest {
   @EnumSource(names = {"OTHER_UNIX", "WINDOWS"})
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs cat")
   @DisplayName(
-      "A started program receives an empty standard input even on a system without /proc or"
+      "The standard input of a supervised program is empty even on a system without /proc or"
           + " without a shell")
   void emptyInput(HostSystem host) throws Exception {
     assertEquals(List.of(), run(List.of("cat"), host));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The detection of hidden processes")
+@DisplayName("The detection of processes that /proc hides")
 class HiddenProcessesTest {
 
   private static String mount(String options) {
@@ -23,7 +23,8 @@ class HiddenProcessesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"rw,hidepid=2", "rw,hidepid=invisible", "rw,gid=3,hidepid=1", "hidepid=4"})
-  @DisplayName("Processes of other users count as hidden if /proc is mounted with hidepid")
+  @DisplayName(
+      "ProgramProcesses.mountHides() returns true if /proc is mounted with hidepid enabled")
   void hidden(String options) {
     assertTrue(ProgramProcesses.mountHides(List.of("1 0 0:1 / / rw - ext4 x rw", mount(options))));
   }
@@ -31,14 +32,16 @@ class HiddenProcessesTest {
   @ParameterizedTest
   @ValueSource(strings = {"rw", "rw,hidepid=0", "rw,hidepid=off"})
   @DisplayName(
-      "Processes of other users count as visible if the last mount of /proc does not enable"
-          + " hidepid")
+      "ProgramProcesses.mountHides() returns false if the most recent mount of /proc does not"
+          + " enable hidepid")
   void shown(String options) {
     assertFalse(ProgramProcesses.mountHides(List.of(mount("rw,hidepid=2"), mount(options))));
   }
 
   @Test
-  @DisplayName("A process can see all other processes only if it has the capability to trace them")
+  @DisplayName(
+      "ProgramProcesses.seesAll() returns true only if the current process has the Linux capability"
+          + " to trace other processes")
   void seesAll() {
     assertTrue(ProgramProcesses.seesAll(List.of("Name:\tjava", "CapEff:\t000001ffffffffff")));
     assertFalse(ProgramProcesses.seesAll(List.of("Name:\tjava", "CapEff:\t0000000000000000")));

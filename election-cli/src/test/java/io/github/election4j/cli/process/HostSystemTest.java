@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The paths of the host system")
+@DisplayName("The operating system differences in HostSystem")
 class HostSystemTest {
 
   @Test
@@ -25,7 +25,7 @@ class HostSystemTest {
   }
 
   @Test
-  @DisplayName("Detached child processes cannot be found on systems other than Linux")
+  @DisplayName("HostSystem.findsDetachedChildren() returns false on systems other than Linux")
   void detachedChildren() {
     assertFalse(HostSystem.WINDOWS.findsDetachedChildren());
     assertFalse(HostSystem.OTHER_UNIX.findsDetachedChildren());

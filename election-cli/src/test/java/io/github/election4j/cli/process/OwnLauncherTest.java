@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("OwnLauncher")
+@DisplayName("The launch of a child JVM by OwnLauncher")
 class OwnLauncherTest {
 
   @Test
-  @DisplayName("OwnLauncher builds a command line that starts the command again in a new JVM")
+  @DisplayName("OwnLauncher builds a command line that starts the election command in a new JVM")
   void startsItself() throws Exception {
     Process process =
         new ProcessBuilder(OwnLauncher.words(Main.class, List.of("--version")))

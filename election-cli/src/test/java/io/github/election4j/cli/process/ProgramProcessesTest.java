@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The processes of a program, on a system without /proc")
+@DisplayName("The termination of a supervised program on a system without /proc")
 class ProgramProcessesTest {
 
   private static final long IN_GRACE = -1;
@@ -36,8 +36,8 @@ class ProgramProcessesTest {
 
   @Test
   @DisplayName(
-      "A program does not count as ended while one of its processes is alive, even if that"
-          + " process's command is hidden")
+      "A supervised program is not reported as ended while its process is alive, even if the"
+          + " process's command line is unavailable")
   void hiddenCommand() {
     program.killable = false;
     assertEquals(Progress.ENDING, processes.end(IN_GRACE));
@@ -48,7 +48,8 @@ class ProgramProcessesTest {
 
   @Test
   @DisplayName(
-      "All processes of a program are terminated even if the first attempts to list them fail")
+      "A supervised program and its child processes are terminated even if the first attempts to"
+          + " list the children fail")
   void listingFailsAtFirst() {
     FakeProcess child = new FakeProcess();
     program.child = Optional.of(child);
@@ -58,7 +59,9 @@ class ProgramProcessesTest {
   }
 
   @Test
-  @DisplayName("A program is not reported as ended if its child processes could never be listed")
+  @DisplayName(
+      "A supervised program is not reported as ended if every attempt to list its child processes"
+          + " fails")
   void listingAlwaysFails() {
     program.failingListings = Integer.MAX_VALUE;
     assertEquals(Progress.ENDING, processes.end(IN_GRACE));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("An argument of a Windows program")
+@DisplayName("The quoting of program arguments on Windows")
 class WindowsArgumentsTest {
 
   @ParameterizedTest
@@ -30,7 +30,7 @@ class WindowsArgumentsTest {
           a\\"b = "a\\\\\\"b"
           """)
   @DisplayName(
-      "An argument of a Windows program is quoted by the rules of the C runtime, and the"
+      "On Windows, program arguments are quoted according to the rules of the C runtime, but the"
           + " program's path is not quoted")
   void quoted(String argument, String expected) {
     assertEquals(

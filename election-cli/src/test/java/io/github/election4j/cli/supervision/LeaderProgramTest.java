@@ -12,14 +12,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("The member of a supervised program")
+@DisplayName("The renewal of a supervised program's deadline")
 class LeaderProgramTest {
 
   @ParameterizedTest
   @CsvSource({"8, 2", "120, 30", "490, 50", "1636, 50"})
   @DisplayName(
-      "A member renews the supervisor's deadline after a quarter of the remaining lease, and at"
-          + " least once per heartbeat interval")
+      "The leader extends the supervised program's deadline after a quarter of the remaining lease,"
+          + " or after a heartbeat interval if sooner")
   void renewals(long leftMillis, long waitMillis) {
     assertEquals(
         Duration.ofMillis(waitMillis).toNanos(),

@@ -10,7 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The lines that the command's processes exchange")
+@DisplayName("Fuzzing of the event line parsers")
 class LinesFuzzTest {
 
   private static final String EVENT =

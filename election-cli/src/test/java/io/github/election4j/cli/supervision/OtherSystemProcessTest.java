@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("A member with a program")
+@DisplayName("A supervised program on different operating systems")
 @Tag("thorough")
 @Execution(ExecutionMode.CONCURRENT)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "imitates another system on Linux")
@@ -34,8 +34,8 @@ class OtherSystemProcessTest {
   @ParameterizedTest
   @CsvSource({"Linux, 0", "Darwin, 1"})
   @DisplayName(
-      "A member passes its program's arguments unchanged, and warns once on a system where it"
-          + " cannot find detached children")
+      "election run passes the program's arguments unchanged, and warns once if the system cannot"
+          + " track detached child processes")
   void runs(String system, int warnings) throws Exception {
     List<String> words = new ArrayList<>(List.of("run", "--id=a", "--no-rehearsal"));
     words.add("--member=a=" + FreePorts.nextAddress());

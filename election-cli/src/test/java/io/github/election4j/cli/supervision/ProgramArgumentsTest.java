@@ -13,13 +13,13 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The arguments on a supervisor's input")
+@DisplayName("The transfer of a program's arguments to the supervisor process")
 class ProgramArgumentsTest {
 
   @Test
   @DisplayName(
-      "A program's arguments reach the supervisor unchanged at any length, and the first"
-          + " instruction can be read after them")
+      "Program arguments of any length reach the supervisor process unchanged, and the message that"
+          + " follows them is still readable")
   void roundTrip() throws Exception {
     List<String> words =
         List.of("job", "", "lib/*", "{\"k\":\"v w\"}", "é\n😀", "x".repeat(100_000));

@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-@DisplayName("The socket of a supervisor's reports")
+@DisplayName("The socket on which the supervisor process reports to the member")
 class ReportSocketTest {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
   @DisplayName(
-      "The supervisor's report socket is in a private directory, which is deleted when the"
-          + " supervisor has connected")
+      "The socket for the supervisor process is created in a private directory, which is deleted"
+          + " once the supervisor has connected")
   void privately() throws Exception {
     try (ReportSocket socket = ReportSocket.open()) {
       Path directory = socket.path().getParent();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The back-off after a failed program")
+@DisplayName("The back-off before a failed program is restarted")
 class RestartBackOffTest {
 
   private final RestartBackOff backOff = new RestartBackOff();
@@ -23,7 +23,9 @@ class RestartBackOffTest {
   }
 
   @Test
-  @DisplayName("The back-off after a failed program doubles with each failure, up to five minutes")
+  @DisplayName(
+      "The back-off before a failed program is restarted doubles with each failure, up to five"
+          + " minutes")
   void doubles() {
     assertEquals(
         List.of(10L, 20L, 40L, 80L, 160L, 300L, 300L),
@@ -31,14 +33,17 @@ class RestartBackOffTest {
   }
 
   @Test
-  @DisplayName("The back-off after a failed program is reset when the program has run for a minute")
+  @DisplayName(
+      "The back-off before a failed program is restarted is reset once the program has run for a"
+          + " minute")
   void resets() {
     assertEquals(List.of(10L, 20L, 10L), List.of(fail(0, false), fail(59, false), fail(60, false)));
   }
 
   @Test
   @DisplayName(
-      "The back-off after a failed program starts at one second if no other member can lead")
+      "The back-off before a failed program is restarted begins at one second if no other member"
+          + " can become the leader")
   void alone() {
     assertEquals(List.of(1L, 2L), List.of(fail(0, true), fail(0, true)));
   }

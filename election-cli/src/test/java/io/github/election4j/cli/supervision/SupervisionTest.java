@@ -74,8 +74,8 @@ class SupervisionTest {
 
   @Test
   @DisplayName(
-      "The supervisor ignores a request to run the program while it is running, and runs it again"
-          + " after it has ended")
+      "The supervisor ignores a RUN message while the program is running, and accepts a new RUN"
+          + " message after the program has ended")
   void runsAgain() throws Exception {
     supervise(TIMEOUT, "exec sleep 1000");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
@@ -89,8 +89,8 @@ class SupervisionTest {
 
   @Test
   @DisplayName(
-      "The supervisor terminates the program and its children, and reports the end when all of"
-          + " them have exited")
+      "The supervisor terminates the program and its child processes, and reports ENDED only after"
+          + " all of them have exited")
   void endsTheTree() throws Exception {
     supervise(TIMEOUT, "sleep 1000 & echo $! > $FOLDER/below; echo > $FOLDER/ready; wait");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
@@ -103,7 +103,8 @@ class SupervisionTest {
 
   @Test
   @DisplayName(
-      "The supervisor also terminates a child that has left the program's process tree and session")
+      "The supervisor terminates a child process of the program even if the child has left the"
+          + " program's process tree and session")
   void endsWhatHasLeft() throws Exception {
     supervise(
         TIMEOUT,
@@ -119,8 +120,8 @@ class SupervisionTest {
 
   @Test
   @DisplayName(
-      "With a control group, the supervisor also terminates a detached child that has closed its"
-          + " inherited file descriptor")
+      "With a cgroup, the supervisor terminates a detached child process even if the child has"
+          + " closed its inherited file descriptor")
   void endsWhatHasLeftEverything() throws Exception {
     Optional<ControlGroup> controlGroup = ControlGroup.make();
     controlGroup.ifPresent(ControlGroup::delete);
@@ -139,8 +140,8 @@ class SupervisionTest {
 
   @Test
   @DisplayName(
-      "When the program exits by itself, the supervisor terminates its remaining children and"
-          + " reports its exit status")
+      "When the program exits on its own, the supervisor terminates the remaining child processes"
+          + " and reports the program's exit status")
   void endsWhatIsLeftBehind() throws Exception {
     supervise(TIMEOUT, "sleep 1000 & echo $! > $FOLDER/below; exit 9");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
@@ -155,7 +156,7 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("The supervisor kills a program that ignores SIGTERM after the grace period")
+  @DisplayName("If a program ignores SIGTERM, the supervisor kills it after the grace period")
   void usesForce() throws Exception {
     supervise(
         Duration.ofMillis(100), "trap '' TERM; echo > $FOLDER/ready; while :; do sleep 1; done");
@@ -189,8 +190,8 @@ class SupervisionTest {
 
   @Test
   @DisplayName(
-      "The supervisor starts no program, and reports TOO_LATE, if the lease has expired before it"
-          + " reads the instruction")
+      "The supervisor reports TOO_LATE and does not start the program if the lease has expired"
+          + " before the RUN message is read")
   void lateInstruction() throws Exception {
     supervise(TIMEOUT, "echo $ELECTION_TERM >> $FOLDER/out");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, System.nanoTime(), ""));
@@ -203,8 +204,8 @@ class SupervisionTest {
 
   @Test
   @DisplayName(
-      "The supervisor does not let the program run if the lease expires while the program's"
-          + " process is being created")
+      "The supervisor does not execute the program if the lease expires while the program's process"
+          + " is being created")
   void leaseEndsDuringStart() throws Exception {
     Path out = folder.resolve("out");
     supervision =
@@ -221,7 +222,8 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("When the member is gone, the supervisor terminates the program and then stops")
+  @DisplayName(
+      "When the member's process has exited, the supervisor terminates the program and then stops")
   void memberGone() throws Exception {
     supervise(TIMEOUT, "exec sleep 1000");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
@@ -233,8 +235,8 @@ class SupervisionTest {
 
   @Test
   @DisplayName(
-      "On a signal, the supervisor terminates the program, and keeps reading instructions until"
-          + " the member is gone")
+      "When the supervisor receives a signal, it terminates the program and stops after the"
+          + " member's process has exited")
   void signal() throws Exception {
     supervise(TIMEOUT, "exec sleep 1000");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));

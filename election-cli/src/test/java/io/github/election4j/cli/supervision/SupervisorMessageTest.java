@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class SupervisorMessageTest {
 
   @Test
-  @DisplayName("A supervisor message of any kind is read back as it was written")
+  @DisplayName("Every kind of SupervisorMessage is unchanged after it is written and read back")
   void written() throws IOException {
     for (Kind kind : Kind.values()) {
       SupervisorMessage message =
@@ -32,8 +32,8 @@ class SupervisorMessageTest {
 
   @Test
   @DisplayName(
-      "Reading a supervisor message throws an IOException if the message is truncated or its kind"
-          + " is unknown")
+      "SupervisorMessage.read() throws an IOException if the message is truncated or its kind is"
+          + " unknown")
   void damaged() throws IOException {
     byte[] bytes = bytes(new SupervisorMessage(Kind.RUN, "g", 7, 8, ""));
     for (int length = 0; length < bytes.length; length++) {
@@ -45,7 +45,8 @@ class SupervisorMessageTest {
   }
 
   @Test
-  @DisplayName("A supervisor message with a very long text is truncated to less than 5,000 bytes")
+  @DisplayName(
+      "A SupervisorMessage with a very long text field is truncated to less than 5,000 bytes")
   void bounded() throws IOException {
     assertTrue(
         bytes(new SupervisorMessage(Kind.ENDED, "g", 7, 8, "\u00e9".repeat(1_000_000))).length
