@@ -84,8 +84,8 @@ class ComposeProcessTest {
     run(new ProcessBuilder(TOOLS.resolve("javac").toString(), "-cp", classPath, "" + source));
 
     List<String> words = readService(Manual.block("guide/platforms.md", "eclipse-temurin:21-jre"));
-    // Use the JDK's java. The image's java has a short DNS cache even without the option in the
-    // Compose file.
+    // Use the JDK's java launcher. The jlink image has a short DNS cache time by default, which
+    // would hide a missing option in the Compose file.
     words.set(0, TOOLS.resolve("java").toString());
     words.set(words.indexOf("-cp") + 1, classPath);
     words.add(1, hostsOption);
@@ -118,8 +118,8 @@ class ComposeProcessTest {
   }
 
   /**
-   * Checks the settings that determine the bootstrap delay, which is the longer of the staleness
-   * and the longest lease, plus the allowance for clock drift.
+   * Checks the settings that determine the bootstrap delay. That delay is the larger of {@code
+   * replica-staleness} and the maximum lease, plus an allowance for clock drift.
    */
   private void assertShortWait(ProcessBuilder check) throws Exception {
     Result result = run(check);
@@ -154,7 +154,7 @@ class ComposeProcessTest {
     }
   }
 
-  /** Reads a Compose file, and returns the words of its command. */
+  /** Loads the service from a Compose file, and returns its command line as a list of arguments. */
   private List<String> readService(String text) throws Exception {
     service =
         text.replace(":7400", ":" + FreePorts.next()).replace("${COMPOSE_PROJECT_NAME}", "shop");

@@ -60,8 +60,8 @@ class ImageProcessTest {
                   "io.github.election4j.kubernetes",
                   "io.github.election4j.transport.socket"));
       if (Runtime.version().feature() < 22) {
-        // This module has the elliptic-curve keys that most TLS setups use. Since JDK 22 they are
-        // in java.base.
+        // This module provides the elliptic-curve cryptography that most TLS setups use. Since JDK
+        // 22, that code is part of java.base.
         expected.add("jdk.crypto.ec");
       }
       assertEquals(expected, modules);
@@ -141,8 +141,8 @@ class ImageProcessTest {
     try (ElectionImage command = ElectionImage.start(new ProcessBuilder(words))) {
       command.awaitLine(line -> line.contains("LEADS"));
     }
-    // Ignore the logging thread. The start of a member waits neither for that thread nor for the
-    // rehearsal.
+    // Ignore the classes that the logging thread initializes. A member's start-up does not wait for
+    // that thread or for the warm-up (rehearsal).
     String classes = Files.readString(log).replaceAll("(?m)^.*\"election-log\".*$", "");
     assertTrue(classes.contains("'io/github/election4j/core/machine/ElectionMachine'"), classes);
     for (String slow : List.of("java/math/BigDecimal", "java/lang/runtime/ObjectMethods")) {
@@ -182,8 +182,9 @@ class ImageProcessTest {
     ProcessBuilder builder =
         new ProcessBuilder(
             ElectionImage.words(List.of("run", "--id=a", member, state, "--groups=" + groups)));
-    // The builders alone fill this heap. The serial collector would try hundreds of collections
-    // before it gives up, which takes more than a minute on a busy machine.
+    // The election builders for 10,000 groups are enough to fill this heap. The serial collector
+    // would run hundreds of collections before it fails, which takes more than a minute on a busy
+    // machine.
     String givesUpEarly =
         "-XX:-UseSerialGC -XX:+UseParallelGC -XX:GCTimeLimit=10 -XX:GCHeapFreeLimit=50";
     builder.environment().put("ELECTION_JAVA_OPTIONS", "-Xms8m -Xmx8m " + givesUpEarly);

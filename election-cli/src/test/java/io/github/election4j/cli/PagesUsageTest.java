@@ -175,7 +175,10 @@ class PagesUsageTest {
     }
   }
 
-  /** The pages at the root, and the manual's pages, manifests and units at any depth. */
+  /**
+   * Returns the pages in the repository root, and all pages, Kubernetes manifests and systemd units
+   * of the manual.
+   */
   private static List<Path> pages() throws IOException {
     try (Stream<Path> root = Files.list(ROOT);
         Stream<Path> manual = Files.walk(MANUAL)) {

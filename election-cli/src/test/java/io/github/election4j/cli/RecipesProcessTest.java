@@ -29,8 +29,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of the manual's pages for operators against one cluster. A local port and a
- * folder replace each machine of the manual.
+ * Runs the operating procedures of the manual against one cluster. Each machine in the manual is
+ * simulated by a local port and a directory.
  */
 @DisplayName("The manual's operating procedures")
 @Tag("thorough")

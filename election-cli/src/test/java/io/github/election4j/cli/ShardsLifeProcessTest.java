@@ -36,9 +36,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs only commands that the manual contains. A local port and a folder replace each machine of
- * the manual. The members use the timing {@code wide}, so that leases do not expire on a busy
- * machine.
+ * Runs only commands that appear in the manual. Each machine in the manual is simulated by a local
+ * port and a directory. The members use {@code --timing wide}, so that leases do not expire on a
+ * busy machine.
  */
 @DisplayName("The life cycle of a cluster with 100 election groups")
 @Tag("thorough")
@@ -199,7 +199,10 @@ class ShardsLifeProcessTest {
     }
   }
 
-  /** Starts a command on the machine of a member. */
+  /**
+   * Starts a command with the state directory of the member {@code id}, as if on that member's
+   * machine.
+   */
   private ElectionImage launch(String id, String command) throws IOException {
     List<String> words = new ArrayList<>();
     for (String word : local(command).split(" ")) {

@@ -104,7 +104,7 @@ class TlsGuideProcessTest {
 
   /**
    * Returns the environment variables for the manifest's group and the guide's TLS files, with the
-   * values that a pod in {@code namespace} gets.
+   * values that they have in a pod in {@code namespace}.
    */
   private Map<String, String> variables(String manifest, String namespace) throws IOException {
     String fields = Manual.block(PAGE, "secretName");

@@ -78,7 +78,8 @@ class AbsentPeerTest {
       List<Member> more = new ArrayList<>(cluster.members());
       more.add(Member.of("d", address).asObserver());
       leader.updateMembers(more, Duration.ofSeconds(20));
-      // Wait for longer than an election timeout, after which a peer counts as silent.
+      // Wait for longer than an election timeout, so that the leader treats the new member as
+      // unresponsive.
       long later = answered(leader) + 20;
       Await.until("the others answer", () -> answered(leader) > later);
 

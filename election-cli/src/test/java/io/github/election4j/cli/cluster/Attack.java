@@ -28,7 +28,10 @@ import java.util.Optional;
  */
 record Attack(String leader, long term, Configuration configuration, String trap, long start) {
 
-  /** Incarnation numbers for the forged senders: a plausible value and an implausible value. */
+  /**
+   * The incarnation numbers of the forged senders, one plausible and one implausible. An
+   * incarnation number distinguishes the restarts of a member.
+   */
   static final List<Long> LATER_STARTS = List.of(1L << 19, 1L << 61);
 
   private static final long SOME_IDENTITY = 7;

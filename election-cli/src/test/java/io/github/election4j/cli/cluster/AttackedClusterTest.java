@@ -94,8 +94,8 @@ class AttackedClusterTest {
         }
       }
     }
-    // After another heartbeat, each member has had time to campaign, to call another address or to
-    // stop replying.
+    // Wait for one more heartbeat, so that any effect of the attack has time to appear: an
+    // election, a connection to another address, or a member that stops replying.
     long heard = heartbeats();
     Await.until("heartbeats went on", () -> heartbeats() > heard);
     assertEquals(before, cluster.view(), attack);
@@ -147,7 +147,8 @@ class AttackedClusterTest {
   }
 
   /**
-   * Waits for two frames (the hello, and a reply or a refusal), or until the connection is closed.
+   * Waits for two frames (the initial hello frame, and then a reply or a refusal), or until the
+   * connection is closed.
    */
   private static void awaitAnswer(InputStream in) throws IOException {
     for (int frame = 0; frame < 2; frame++) {

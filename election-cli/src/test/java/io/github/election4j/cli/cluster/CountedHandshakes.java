@@ -66,7 +66,7 @@ final class CountedHandshakes {
     return new Counting(context, engines);
   }
 
-  /** The {@link SSLContext} that wraps a {@link CountingSpi}. */
+  /** An {@link SSLContext} that is backed by a {@link CountingSpi}. */
   private static final class Counting extends SSLContext {
     Counting(SSLContext context, Queue<SSLEngine> engines) {
       super(new CountingSpi(context, engines), context.getProvider(), context.getProtocol());

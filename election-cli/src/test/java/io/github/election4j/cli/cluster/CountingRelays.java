@@ -44,8 +44,8 @@ final class CountingRelays implements AutoCloseable {
   }
 
   /**
-   * The offset of the group in a hello frame. It follows the length, kind, correlation, magic and
-   * version (protocol.md, Over sockets).
+   * The offset of the group name in the hello frame that opens a connection. The name follows the
+   * length, kind, correlation id, magic number and version (see "Over sockets" in protocol.md).
    */
   private static final int GROUP_OFFSET = 4 + 1 + 8 + 4 + 2;
 
@@ -67,7 +67,7 @@ final class CountingRelays implements AutoCloseable {
               Thread.startVirtualThread(() -> relay(caller, address, port(bound)));
             }
           } catch (IOException closed) {
-            // The test is over.
+            // The server socket was closed because the test has finished.
           }
         });
   }
@@ -107,7 +107,7 @@ final class CountingRelays implements AutoCloseable {
         output.write(frame);
       }
     } catch (IOException ended) {
-      // Closing the other side ends the opposite direction too.
+      // Closing the other socket also stops the forwarding in the opposite direction.
     }
   }
 

@@ -28,13 +28,13 @@ final class Flood {
   private static final long MIN_REST_NANOS = 3_000_000;
 
   /**
-   * The number of passes in which all connections of a kind are opened. These passes take a second
-   * or two, whatever the number of connections.
+   * The number of loop iterations over which the connections of each kind are opened. These
+   * iterations take one or two seconds in total, regardless of the number of connections.
    */
   private static final int PASSES = 250;
 
   /**
-   * The number of connections of each kind that send more bytes in each pass. The newest
+   * The number of connections of each kind that send more bytes in each loop iteration. The newest
    * connections are used.
    */
   private static final int BUSY = 8;
@@ -123,7 +123,8 @@ final class Flood {
             beginning.add(visit);
           }
         } catch (IOException turnedAway) {
-          // The member may close a connection. That connection still counts as made.
+          // The member may close a connection. That connection still counts toward the required
+          // number.
           missing.countDown();
         }
       }
@@ -173,7 +174,7 @@ final class Flood {
     }
   }
 
-  /** Waits until each kind has made its full number of connections. */
+  /** Waits until the required number of connections of each kind has been opened. */
   void awaitFull() throws InterruptedException {
     for (Crowd crowd : crowds) {
       crowd.missing.await();

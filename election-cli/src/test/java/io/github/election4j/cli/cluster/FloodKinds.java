@@ -17,8 +17,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
- * The bytes that the connections of a {@link Flood} send. They are built here, because no member
- * sends such bytes and so the product has no code for them.
+ * The bytes that the connections of a {@link Flood} send. This class encodes them itself, because
+ * real members never send such bytes and the production code cannot create them.
  */
 final class FloodKinds {
 
@@ -41,9 +41,10 @@ final class FloodKinds {
   private FloodKinds() {}
 
   /**
-   * Returns the floods for members without TLS. The connections never read their replies, stay
-   * idle, leave frames incomplete, send their hello slowly or never, send a large frame before the
-   * hello, or pose as a member that has just restarted.
+   * Returns the kinds of hostile connections for members without TLS. The connections never read
+   * their replies, stay idle, leave frames incomplete, send the initial hello frame slowly or
+   * never, send a large frame before the hello frame, or impersonate a member that has just
+   * restarted.
    */
   static List<Kind> plain(String group, String memberId) {
     byte[] ghost = hello(group, "ghost", 1);

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** The image gives each process a heap of 64 MB; {@code -Dflood.seconds} makes the flood longer. */
+/**
+ * The jlink image limits the heap of each process to 64 MB. Set {@code -Dflood.seconds} to run the
+ * flood for longer.
+ */
 @DisplayName("Three members with a 64 MB heap under a flood of hostile connections")
 @Tag("real-time")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")

@@ -46,14 +46,14 @@ class ManyReplicasTest {
           Duration.ofMillis(1_000));
 
   /**
-   * The number of frames to measure. They span more than a second of heartbeats, so that a lookup
-   * once a second would be detected.
+   * The number of frames to measure. These frames span more than a second of heartbeats, so that
+   * the test would detect a lookup of the replica list once per second.
    */
   private static final int FRAMES = 30;
 
   /**
-   * The expected size of those frames. A beat for one election is 21 bytes long, and its echo is 14
-   * bytes long.
+   * The expected total size of {@link #FRAMES} frames. The compact heartbeat frame for one election
+   * is 21 bytes long, and its reply is 14 bytes long.
    */
   private static final int BYTES = FRAMES / 2 * (21 + 14);
 
@@ -130,7 +130,10 @@ class ManyReplicasTest {
         latest::get);
   }
 
-  /** Measures the connections, bytes and lookups of a replica during {@link #FRAMES} frames. */
+  /**
+   * Measures a replica's connections, bytes and lookups of the replica list over {@link #FRAMES}
+   * frames.
+   */
   private Cost measure(String id) {
     long start = System.nanoTime();
     long lookupsBefore = lookups.getOrDefault(id, 0L);

@@ -49,7 +49,7 @@ class ReplacedReplicasTest {
 
   private final List<WeakReference<Election>> closed = new ArrayList<>();
 
-  /** A log that is kept in memory would look like a leak. */
+  /** Discards the log, because a log that is kept in memory would look like a memory leak. */
   @BeforeAll
   static void discardTheLog() {
     System.setErr(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));

@@ -25,16 +25,16 @@ import java.util.Optional;
 
 /**
  * A cluster of three members in this JVM, on loopback, with timeouts that are long enough for a
- * busy machine. A stall of a second still ends the lease, so a test that expects one leader
- * throughout has the tag {@code real-time}.
+ * busy machine. The lease still expires if the machine pauses for a second, so a test that requires
+ * a stable leader must be tagged {@code real-time}.
  */
 final class ThreeMembers implements AutoCloseable {
 
   static final List<String> IDS = List.of("a", "b", "c");
 
   /**
-   * The version of the configuration that records the identities of the members' disks. It follows
-   * the initial configuration and the first leader's configuration.
+   * The configuration version in which the leader has recorded the identities of the members'
+   * disks. This version comes after the initial configuration and the first leader's configuration.
    */
   private static final long WITH_DISKS = 3;
 
@@ -113,8 +113,8 @@ final class ThreeMembers implements AutoCloseable {
   }
 
   /**
-   * Waits until the cluster has settled. On a busy machine, the first leader may be replaced before
-   * that.
+   * Waits until all members follow one active leader and the configuration is stable. On a busy
+   * machine, the first leader may be replaced before then.
    */
   void awaitLeader() {
     Await.until(
@@ -131,10 +131,11 @@ final class ThreeMembers implements AutoCloseable {
   }
 
   /**
-   * Returns whether the configuration has stopped changing. A new leader first gives the
-   * configuration its own term. It then records the identity of each member's disk, in two versions
-   * if one follower replies later than the other. A second leader may find the identities already
-   * recorded, and then writes no further version when the promises to the first leader expire.
+   * Returns whether the configuration has stopped changing. A new leader first writes a version of
+   * the configuration with its own term. It then records the identity of each member's disk, which
+   * takes two versions if one follower replies later than the other. If the leader has changed, the
+   * identities may already be recorded, so the configuration is also considered stable once it has
+   * been unchanged for longer than {@link #MAX_PROMISE}.
    */
   private boolean isConfirmed(Leader leader) {
     List<ConfigurationId> ids =

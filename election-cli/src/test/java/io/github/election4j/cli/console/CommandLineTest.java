@@ -22,7 +22,7 @@ class CommandLineTest {
   private final CommandLine commandLine =
       new CommandLine(List.of(new EchoSubcommand()), new Terminal(output, messages), Map.of());
 
-  /** Prints its options. */
+  /** A subcommand that prints "echo", or throws a usage error if {@code --loud} is given. */
   private static final class EchoSubcommand extends Subcommand {
 
     EchoSubcommand() {

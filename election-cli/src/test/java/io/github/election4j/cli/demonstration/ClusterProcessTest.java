@@ -46,8 +46,8 @@ class ClusterProcessTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(ElectionImage.TIMEOUT_SECONDS);
 
   /**
-   * The number of kills. Each kill takes a second of processor time, so only the CI build sets a
-   * higher number.
+   * How many times the test kills the leader. Each round uses a second of processor time, so only
+   * the CI build sets a higher number.
    */
   private static final int KILLS = Integer.getInteger("cluster.kills", 1);
 

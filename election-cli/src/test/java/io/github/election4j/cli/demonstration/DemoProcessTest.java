@@ -95,7 +95,8 @@ class DemoProcessTest {
   }
 
   /**
-   * Checks the drawn page. Its votes and leases come from the details of the members' event lines.
+   * Checks the HTML page that {@code --draw} has written. The votes and leases on that page come
+   * from the details of the members' events.
    */
   private static void assertDrawn(String page) {
     assertTrue(page.contains("3 members, "), page);

@@ -28,7 +28,10 @@ class DrawingTest {
 
   private static final Path GOLDEN = Path.of("..", "module-info-docs", "demo.svg");
 
-  /** How many lines of the recorded demonstration cover its start and its first takeover. */
+  /**
+   * The number of lines at the beginning of the recorded demo log that cover the start-up and the
+   * first failover.
+   */
   private static final int TAKEOVER = 43;
 
   private static final Pattern SVG =

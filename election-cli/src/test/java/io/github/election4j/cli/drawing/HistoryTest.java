@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The history that election draw reconstructs from a log")
 class HistoryTest {
 
-  /** Member a leads term 1 from 30 ms on, elected with the vote of b. */
+  /**
+   * Returns a log in which member a is elected with the vote of member b, and is the active leader
+   * of term 1 from 30 ms on.
+   */
   private static Logs aLeads() {
     return new Logs()
         .event(0, "a", EventKind.STARTED, 0, "follower")

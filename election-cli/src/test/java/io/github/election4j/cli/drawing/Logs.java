@@ -23,10 +23,10 @@ final class Logs {
 
   static final Instant START = Instant.parse("2026-01-31T09:05:00Z");
 
-  /** A demonstration with two kills, recorded on an idle machine. */
+  /** The log of a demo in which two leaders were killed, recorded on an idle machine. */
   static final Path DEMO = Path.of("src/test/resources/drawing/demo.jsonl");
 
-  /** A demonstration on a machine that was so busy that leaders lost their leases. */
+  /** The log of a demo on a machine that was so busy that leaders lost their leases. */
   static final Path BUSY = Path.of("src/test/resources/drawing/busy.jsonl");
 
   private final List<EventLine> lines = new ArrayList<>();

@@ -108,8 +108,8 @@ class BlockedMemberProcessTest {
     for (String id : List.of("a", "b", "c")) {
       List<String> words = new ArrayList<>();
       words.add(ElectionImage.image().resolve("bin/java").toString());
-      // Use one carrier for virtual threads, as in a small container. With more carriers, the test
-      // would only have to block them all.
+      // Use one carrier thread for virtual threads, as in a small container. More carrier threads
+      // would add nothing, because the test would block them all.
       words.add("-Djdk.virtualThreadScheduler.parallelism=1");
       words.add("-Djdk.virtualThreadScheduler.maxPoolSize=1");
       words.addAll(List.of("-cp", testClasses(), BlockedMember.class.getName(), id));
@@ -129,7 +129,7 @@ class BlockedMemberProcessTest {
     return folder.resolve("note-" + id);
   }
 
-  /** Returns the lines that the member has written to its notes file. */
+  /** Returns the lines of the file in which the member records its state. */
   private List<String> notes(String id) {
     try {
       return Files.exists(note(id)) ? Files.readAllLines(note(id)) : List.of();

@@ -42,12 +42,15 @@ class LeaderProgramClusterProcessTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(ElectionImage.TIMEOUT_SECONDS);
 
   /**
-   * The polling interval. The test must poll, because it is not notified when a program has written
-   * its note.
+   * The polling interval. The test must poll, because it is not notified when a program appends its
+   * line to the notes file.
    */
   private static final Duration GLANCE = Duration.ofMillis(20);
 
-  /** Slow enough for a busy machine, and fast enough for a test that waits for a lease to end. */
+  /**
+   * Timeouts that are long enough for a busy machine, but short enough for a test that waits for a
+   * lease to expire.
+   */
   private static final List<String> TIMING =
       List.of("--heartbeat", "100ms", "--election-timeout", "1500ms..2s", "--lease", "1500ms");
 
@@ -137,7 +140,7 @@ class LeaderProgramClusterProcessTest {
 
   /**
    * Waits until {@code members} agree on a leader with a term above {@code after}, and that
-   * leader's program has written its note.
+   * leader's program has recorded its start.
    */
   private Note awaitProgram(Set<String> members, long after) throws Exception {
     return awaitProgram(members, tenure -> tenure.term() > after);
@@ -153,8 +156,8 @@ class LeaderProgramClusterProcessTest {
   }
 
   /**
-   * Waits for the note of the current leader's program. On a busy machine, an earlier leader may
-   * lose its lease before its program has written a note.
+   * Waits until the current leader's program has recorded its start. On a busy machine, an earlier
+   * leader may lose its lease before its program has recorded anything.
    */
   private Note awaitProgram(Set<String> members, Predicate<Tenure> wanted) throws Exception {
     long start = System.nanoTime();

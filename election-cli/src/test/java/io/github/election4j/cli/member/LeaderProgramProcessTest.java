@@ -37,8 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A test that is sensitive to delays takes the lock {@code processors} exclusively, so that it runs
- * alone.
+ * Tests that are sensitive to delays acquire the resource lock {@code processors} exclusively, so
+ * that they run alone.
  */
 @DisplayName("The supervised program that election run starts on the leader")
 @Tag("thorough")

@@ -161,8 +161,8 @@ class LeaderProgramSystemProcessTest {
           + " hides that child")
   void endsHiddenChild(String rights) throws Exception {
     requireNamespaces();
-    // The member can still signal this child. The child would be out of reach only if its real ids
-    // were root's too.
+    // The member can still send signals to this child process. It could not if the child's real
+    // user id were root as well.
     String sleep = privileged("sleep", rights);
     List<String> member = member("state");
     member.addAll(List.of("--grace", "1s", "--json", "--", "sh", "-c"));

@@ -338,8 +338,8 @@ class RunConfigTest {
             .toList()
             .contains(List.of("yield-after", "--yield-after", never)),
         table);
-    // The file's value is too short, so the check above passed only because the option overrode
-    // that value.
+    // The yield-after value in the file is too short to be valid, so the check above passed only
+    // because the option overrode that value.
     assertEquals(2, check(Map.of(), "--id", "a"));
   }
 
@@ -382,10 +382,7 @@ class RunConfigTest {
     assertRefusesLinesWith(part.repeat(20_000));
   }
 
-  /**
-   * If parsing took quadratic time, a line of this length would exceed the timeout of every test
-   * run.
-   */
+  /** If parsing took quadratic time, a line of this length would make the test time out. */
   @ParameterizedTest
   @MethodSource("repeatedParts")
   @Tag("thorough")

@@ -35,8 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A test that is sensitive to delays takes the lock {@code processors} exclusively, so that it runs
- * alone.
+ * Tests that are sensitive to delays acquire the resource lock {@code processors} exclusively, so
+ * that they run alone.
  */
 @DisplayName("A member started by election run")
 @Tag("thorough")

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The status replies of the members of a cluster of three. */
+/** Creates status replies for the members of a three-member cluster. */
 final class Answers {
 
   private static final Configuration CONFIGURATION =

@@ -192,7 +192,7 @@ class ClusterReportTest {
     return report.leader().map(claim -> claim.claim().sender().id());
   }
 
-  /** The text below the table. */
+  /** Returns the part of the report that follows the table of members. */
   private static String remarks(ClusterReport report) {
     return report
         .toText()

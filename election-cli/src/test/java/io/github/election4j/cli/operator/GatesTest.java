@@ -158,7 +158,8 @@ class GatesTest {
           + " removed and added again")
   void voterHasLostItsDisk() throws Exception {
     startAll();
-    // The leader records the disk of a member together with its priority.
+    // The leader records the identity of a member's disk together with the member's priority, so
+    // wait until the priority appears.
     Member recorded = Member.of("c", addresses.get("c")).withPriority(PRIORITY);
     Await.until(
         "all have the disk of c on record",

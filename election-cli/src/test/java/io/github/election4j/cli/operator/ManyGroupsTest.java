@@ -45,7 +45,7 @@ class ManyGroupsTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
-  /** The JSON of a refused change, up to its detail. */
+  /** The JSON output for a refused change, up to the value of the field {@code detail}. */
   private static final String INVALID = "\"outcome\":\"invalid\",\"detail\":\"";
 
   private static final List<String> GROUPS =
@@ -210,7 +210,7 @@ class ManyGroupsTest {
       "With many groups, election members replace does not remove a member that is replaced with"
           + " itself and still has its vote")
   void skipsFinishedGroups() throws Exception {
-    // This minimum makes each leader refuse a removal.
+    // A minimum quorum of 3 makes each leader refuse to remove a member.
     bootstrap((id, builder) -> builder.minimumQuorum(3));
     succeeds("spread");
     awaitEven(members("a", "b", "c"));

@@ -290,8 +290,9 @@ class MembersSubcommandTest {
   }
 
   /**
-   * The command asks the leader whether c is healthy, and waits at most 2 s for the answer. Without
-   * an answer it requests the removal. {@link RemovalTest} has the rule without a clock.
+   * The command queries the leader for the health of member c, and requests the removal if no reply
+   * arrives within 2 s. This test therefore depends on real time. {@link RemovalTest} tests the
+   * same rule without a clock.
    */
   @Test
   @Tag("real-time")
@@ -334,8 +335,8 @@ class MembersSubcommandTest {
   }
 
   /**
-   * Repeats the command until it prints the expected refusal, because the progress of a change
-   * within its timeout depends on the load.
+   * Repeats the command until it prints the expected error message, because how far a membership
+   * change progresses before the timeout depends on the machine's load.
    */
   private void awaitRefusal(String entry, String... words) {
     String[] withTimeout =
@@ -423,7 +424,7 @@ class MembersSubcommandTest {
 
     awaitWording("members: no leader", () -> refusal("remove", "c", "--timeout", "300ms"));
     running.get("a").close();
-    // Just after the close, a connection may be reset instead of refused.
+    // Immediately after the member is closed, a connection may be reset instead of refused.
     awaitWording("members: none reachable", () -> refusal("list"));
     refused("none reachable", "remove", "c");
   }

@@ -138,8 +138,8 @@ class OperatorTest {
   @DisplayName(
       "An admin command prints the reason and exits with status 1 if no member is reachable")
   void nobody() throws Exception {
-    // Poll, because the command searches until its timeout and reports a different reason if a
-    // stall ends the search.
+    // Poll, because the command searches for the leader until its timeout, and reports a different
+    // reason if a pause of the machine uses up that timeout.
     awaitWording(
         "admin: none reachable",
         () -> {

@@ -45,7 +45,7 @@ class RemovalTest {
     assertEquals(Optional.empty(), removalFor("a", "b").preparation(leaderWith(Optional.empty())));
   }
 
-  /** The current voters are a, b and c. */
+  /** Returns the change from the voters a, b and c to the members {@code wanted}. */
   private static Removal removalFor(String... wanted) {
     return new Removal(LEADER.status().orElseThrow().configuration(), members(wanted));
   }

@@ -76,7 +76,10 @@ class ReplicasTest {
     list = String.join(",", addresses);
   }
 
-  /** The short timeouts keep the bootstrap short, but a stall may change the leader. */
+  /**
+   * Returns a builder with short timeouts. They keep the bootstrap short, but a pause of the
+   * machine may cause a failover.
+   */
   private ElectionBuilder replica() {
     return Election.builderFrom(Map.of("replicas", list, "replica-staleness", "0")::get)
         .transport("socket")
@@ -88,7 +91,10 @@ class ReplicasTest {
     IntStream.range(0, count).forEach(number -> running.add(replica().start()));
   }
 
-  /** Polling the replicas takes far less processor time than polling with a command. */
+  /**
+   * Waits until all replicas are ready. Polling the replicas directly uses far less processor time
+   * than running a command repeatedly.
+   */
   private void awaitLeaders() {
     Await.until("all know a leader", () -> running.stream().allMatch(one -> one.health().ready()));
   }
@@ -113,7 +119,10 @@ class ReplicasTest {
     return output.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
   }
 
-  /** Returns the sentence of the output in which the first replica reports on the last replica. */
+  /**
+   * Returns the sentence of the output that contains the first replica's diagnosis of the last
+   * replica.
+   */
   private String diagnosis() {
     return printed()
         .replace(list, "LIST")
@@ -161,7 +170,8 @@ class ReplicasTest {
   }
 
   /**
-   * The lease must last until the transfer. {@link OperatorTest} has a transfer with a long lease.
+   * This test depends on real time, because the short lease must not expire before the transfer.
+   * {@link OperatorTest} tests a transfer with a long lease.
    */
   @Test
   @Tag("real-time")

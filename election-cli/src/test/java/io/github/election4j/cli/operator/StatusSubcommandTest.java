@@ -83,7 +83,10 @@ class StatusSubcommandTest {
             List.of("status", "--member", "a=" + addresses.get("a"), "--watch", "--every=100ms")));
   }
 
-  /** The tests wait for failovers, so the lease is short, and the leader may change at any time. */
+  /**
+   * Returns a builder with a short lease, because the tests wait for failovers. As a result, the
+   * leader may change at any time.
+   */
   private ElectionBuilder builder(String id) {
     ElectionBuilder builder =
         Election.builder(id)
@@ -179,15 +182,18 @@ class StatusSubcommandTest {
     assertThrows(ExecutionException.class, watch::get);
   }
 
-  /** Polling the members takes far less processor time than polling with the command. */
+  /**
+   * Waits for a leader. Polling the members directly uses far less processor time than running the
+   * command repeatedly.
+   */
   private void awaitLeader() {
     Await.until("one leads", () -> members.values().stream().anyMatch(Election::isLeader));
   }
 
   /**
-   * Returns whether the line about the leader reports that {@code voters} of the three voters
-   * confirm it. The pattern excludes a member's diagnosis, which also counts voters but has a colon
-   * after the id.
+   * Returns whether the output reports that {@code voters} of the three voters confirm the leader.
+   * The pattern does not match a member's diagnosis, which also contains a number of voters but has
+   * a colon after the member id.
    */
   private boolean isConfirmedBy(int voters) {
     return Pattern.compile("(?m)(^|  )[abc] \\w.* %d of 3".formatted(voters))

@@ -56,8 +56,8 @@ class VoterCheckTest {
   }
 
   /**
-   * Returns the replies of a cluster that member a leads. An example of {@code members} is "a
-   * b:witness c:observer".
+   * Returns the status replies of a cluster whose leader is member a. {@code members} lists ids
+   * with optional attributes, as in "a b:witness c:observer".
    */
   private static MemberAnswer[] cluster(String members) {
     List<ConfigurationMember> all =

@@ -25,7 +25,10 @@ class ProgramProcessesTest {
 
   private final FakeProcess program = new FakeProcess();
 
-  /** Windows has no shell, so no real signal goes to the made-up process id. */
+  /**
+   * Uses {@code HostSystem.WINDOWS}, which has no shell, so that no real signal is sent to the fake
+   * process id.
+   */
   private final ProgramProcesses processes =
       new ProgramProcesses(
           program.pid(),

@@ -44,7 +44,7 @@ class OtherSystemProcessTest {
     words.addAll(
         List.of("--", "sh", "-c", "cat; printf '[%s]' \"$@\"; echo", "sh", "*", "", "\"a b\""));
     ProcessBuilder builder = new ProcessBuilder(OwnLauncher.words(Main.class, words));
-    // The supervisor inherits the variable.
+    // The supervisor process inherits this variable, so it detects the same operating system.
     builder.environment().put("JAVA_TOOL_OPTIONS", "-Dos.name=" + system);
     try (ElectionImage member = ElectionImage.start(builder)) {
       ElectionImage.Result result = member.awaitEnd();

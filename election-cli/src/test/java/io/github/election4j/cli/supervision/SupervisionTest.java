@@ -167,7 +167,7 @@ class SupervisionTest {
     instruct(new SupervisorMessage(Kind.END, "g", 0, 0, ""));
     SupervisorMessage report = next();
     if (report.kind() == Kind.STUCK) {
-      // After a stall, the supervisor first reports that the kill is taking a long time.
+      // If the machine has paused, the supervisor reports STUCK before it reports ENDED.
       assertTrue(System.nanoTime() - start >= ProgramProcesses.KILL_TIMEOUT.toNanos());
       report = next();
     }
@@ -182,7 +182,8 @@ class SupervisionTest {
     supervise(TIMEOUT, "echo > $FOLDER/ready; exec sleep 1000");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
     started();
-    // A lease that ends before the program runs cancels the start instead.
+    // Wait until the program runs. If the lease expired earlier, the supervisor would cancel the
+    // start instead of terminating the program.
     awaitReady();
     instruct(new SupervisorMessage(Kind.RENEW, "g", 0, System.nanoTime(), ""));
     assertEquals(new SupervisorMessage(Kind.ENDED, "g", 7, 143, Supervision.LEASE), next());

@@ -12,7 +12,10 @@ import io.github.election4j.testkit.Await;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs commands in this JVM, so that a stall of the machine does not change their result. */
+/**
+ * Runs commands in this JVM, with timeouts so long that a pause of the machine does not change
+ * their result.
+ */
 public final class Commands {
 
   private Commands() {}
@@ -30,8 +33,9 @@ public final class Commands {
   }
 
   /**
-   * Runs a command that calls members. Adds a {@code --timeout} of a minute unless {@code words}
-   * has that option, because a stall can exceed the default timeout of a request.
+   * Runs a command that sends requests to members. Adds a {@code --timeout} of one minute unless
+   * {@code words} contains that option, because a pause of the machine can exceed the default
+   * request timeout.
    */
   public static int runPatiently(CommandLine commandLine, List<String> words) {
     if (words.stream().anyMatch(word -> word.startsWith("--timeout"))) {

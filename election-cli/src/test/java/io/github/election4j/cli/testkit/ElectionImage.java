@@ -24,7 +24,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** A process that runs the command of the built image. {@link #close} kills the process. */
+/**
+ * A process that runs the {@code election} command from the built jlink image. {@link #close} kills
+ * the process.
+ */
 public final class ElectionImage implements AutoCloseable {
 
   /**
@@ -51,7 +54,10 @@ public final class ElectionImage implements AutoCloseable {
    */
   public record Result(int status, List<String> output, List<String> messages) {
 
-    /** The command's own lines on standard error, without events and the library's log. */
+    /**
+     * Returns the command's own messages on standard error, without the events and the library's
+     * log.
+     */
     public List<String> notices() {
       return messages.stream().filter(line -> line.startsWith("election ")).toList();
     }
@@ -99,8 +105,8 @@ public final class ElectionImage implements AutoCloseable {
     words.add(image().resolve("bin/election").toString());
     words.addAll(arguments);
     if (!arguments.isEmpty() && arguments.getFirst().equals("run")) {
-      // Skip the rehearsal. These processes run for only seconds, and a rehearsal takes as much
-      // processor time as the start.
+      // Skip the warm-up (rehearsal). These processes run for only a few seconds, and the warm-up
+      // uses as much processor time as the start-up.
       words.add(words.indexOf("run") + 1, "--no-rehearsal");
     }
     return words;

@@ -38,12 +38,15 @@ public final class FullHeap {
   private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
 
   /**
-   * How long the heap stays full. This is longer than a lease, and longer than the logging thread
-   * waits for a line.
+   * How long the heap stays full. This is longer than a lease, and longer than the idle timeout of
+   * the logging thread.
    */
   private static final long FULL_NANOS = Duration.ofSeconds(12).toNanos();
 
-  /** Shorter than the timeout of the test, so that a failure shows what this process has logged. */
+  /**
+   * The maximum time to wait for a condition. It is shorter than the test's timeout, so that a
+   * failed test can print this process's log.
+   */
   private static final long TIMEOUT_NANOS = Duration.ofSeconds(40).toNanos();
 
   /**
@@ -111,8 +114,8 @@ public final class FullHeap {
     try (Election again = start(folder, address)) {
       await(TIMEOUT_NANOS, again::isLeader);
     }
-    // close waits only 100 ms for the log, and on a busy machine the logging thread may not run
-    // within that time.
+    // Wait for the log message, because close() waits only 100 ms for the logging thread, which may
+    // not run within that time on a busy machine.
     await(TIMEOUT_NANOS, logged::get);
   }
 

@@ -23,12 +23,12 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Compares output with the named entries of {@code command.txt}, the only place in the tests that
- * has the wording of messages. Loopback ports and temporary folders are masked.
+ * Compares output with the named entries of {@code command.txt}, which is the only place where the
+ * tests store the expected wording of messages. Loopback ports and temporary folders are masked.
  *
  * <p>With {@code -Dgolden.update}, each test that runs writes its own entries and leaves the other
- * entries unchanged. Updating the entries of thorough tests therefore needs {@code -Pthorough}. An
- * unused entry stays until it is deleted by hand.
+ * entries unchanged. Updating the entries of tests tagged {@code thorough} therefore requires
+ * {@code -Pthorough}. An unused entry stays until it is deleted by hand.
  */
 public final class Golden {
 
@@ -40,8 +40,8 @@ public final class Golden {
   private static final String HEADING = "=== ";
 
   /**
-   * During an update there is no expected text to wait for, so the text is recorded this long after
-   * the first output.
+   * With {@code -Dgolden.update} there is no expected text to wait for, so the actual text is
+   * recorded after this delay, measured from the first output.
    */
   private static final Duration SETTLING_TIME = Duration.ofSeconds(3);
 
@@ -89,7 +89,10 @@ public final class Golden {
     return Recorded.ENTRIES.getOrDefault(escape(name), "(no such entry)");
   }
 
-  /** Loaded on demand, because during an update another fork may be writing the file. */
+  /**
+   * The expected entries. They are loaded on demand, because with {@code -Dgolden.update} another
+   * test JVM may be writing the file.
+   */
   private static final class Recorded {
     static final Map<String, String> ENTRIES = load();
 
@@ -114,8 +117,8 @@ public final class Golden {
   }
 
   /**
-   * Writes one entry. The method is synchronized because the file lock excludes the other forks of
-   * the build, but not other threads of this JVM.
+   * Writes one entry. The method is synchronized because the file lock excludes the other test
+   * JVMs, but not other threads of this JVM.
    */
   private static synchronized void write(String name, String text) {
     try (FileChannel file =

@@ -25,8 +25,8 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * An API server on loopback that lists running pods. The pod {@code report-N} has the address
- * {@code 127.0.0.N}.
+ * A fake Kubernetes API server on loopback that lists running pods. The pod {@code report-N} has
+ * the address {@code 127.0.0.N}.
  */
 public final class PodApi implements AutoCloseable {
 

@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Replicas in this JVM, over sockets on loopback, and a list of them that is never stale. */
+/**
+ * Runs replicas in this JVM over loopback sockets, and provides them with a replica list that is
+ * always up to date.
+ */
 public final class Replicas implements AutoCloseable {
 
   /** Adds a test's own settings to the builder of a replica. */
@@ -35,8 +38,8 @@ public final class Replicas implements AutoCloseable {
   private final List<Election> running = new ArrayList<>();
 
   /**
-   * The ports that were already returned. The set has a fixed size, so that it does not look like a
-   * memory leak.
+   * The ports that {@link #newAddress} has already returned. The set has a fixed size, so that it
+   * does not look like a memory leak.
    */
   private final BitSet usedPorts = new BitSet(1 << 16);
 
@@ -99,14 +102,17 @@ public final class Replicas implements AutoCloseable {
     return List.copyOf(running);
   }
 
-  /** Waits until all replicas are members and agree on that, and returns their active leader. */
+  /**
+   * Waits until all replicas have joined the cluster and agree on its configuration, and returns
+   * the active leader.
+   */
   public Election awaitSettled() {
     return awaitSettled(running.size());
   }
 
   /**
-   * Waits until exactly {@code members} replicas are members and agree on that, and returns their
-   * active leader.
+   * Waits until exactly {@code members} replicas have joined the cluster and agree on its
+   * configuration, and returns the active leader.
    */
   public Election awaitSettled(int members) {
     AtomicReference<Optional<Election>> found = new AtomicReference<>(Optional.empty());

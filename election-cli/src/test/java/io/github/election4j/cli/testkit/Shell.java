@@ -46,13 +46,14 @@ public final class Shell {
     String tools = Path.of(System.getProperty("java.home"), "bin").toString();
     String image = ElectionImage.image().resolve("bin").toString();
     builder.environment().merge("PATH", tools + ":" + image, (path, first) -> first + ":" + path);
-    // A JVM reports that it has picked up this variable, but not on standard output.
+    // Each JVM prints a "Picked up" notice for this variable, but only on standard error, so the
+    // returned output is not affected.
     builder.environment().put("JAVA_TOOL_OPTIONS", "'-XX:VMOptionsFile=%s'".formatted(QUICK));
     builder.redirectError(folder.resolve("messages").toFile());
     builder.redirectOutput(folder.resolve("output").toFile());
     Process process = builder.start();
     try {
-      // A block may start a JVM in each line.
+      // Scale the timeout by the number of lines, because each line may start a JVM.
       long seconds = ElectionImage.TIMEOUT_SECONDS * commands.lines().count();
       assertTrue(process.waitFor(seconds, TimeUnit.SECONDS), commands);
       assertEquals(0, process.exitValue(), () -> commands + read("output") + read("messages"));

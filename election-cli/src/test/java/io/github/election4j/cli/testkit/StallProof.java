@@ -11,15 +11,16 @@ import io.github.election4j.testkit.Await;
 import java.time.Duration;
 
 /**
- * Builders of members in this JVM that keep their leader when the machine stalls for 2 s. They use
- * sockets, and skip the rehearsal, which takes a second of processor time.
+ * Creates builders for members in this JVM that keep their leader even if the machine pauses for 2
+ * s. The members use sockets, and skip the warm-up (rehearsal), which uses a second of processor
+ * time.
  */
 public final class StallProof {
 
   /**
-   * A timing whose lease and timeouts are longer than a stall. A bootstrap with all initial members
-   * and a hand-over do not wait for these timeouts, but a failover and a bootstrap of replicas take
-   * 6 s or more.
+   * A timing whose lease and election timeouts outlast a pause of the machine. A hand-over, or a
+   * bootstrap with all initial members, does not wait for these timeouts. A failover, or a
+   * bootstrap of replicas, takes 6 s or more.
    */
   public static final Timing TIMING =
       new Timing(
@@ -30,14 +31,15 @@ public final class StallProof {
 
   private StallProof() {}
 
-  /** A member of a cluster with several voters. */
+  /** Returns a builder for a member of a cluster with several voters. */
   public static ElectionBuilder member(String id) {
     return withoutTiming(id).timing(TIMING);
   }
 
   /**
-   * The only voter of its cluster. Its lease never ends, so it can have short timeouts, which
-   * shorten the contact wait at its start.
+   * Returns a builder for the only voter of a cluster. A sole voter's lease never expires, so it
+   * can use short timeouts. They shorten the time for which a new member waits to be contacted by
+   * an existing cluster.
    */
   public static ElectionBuilder soleVoter(String id) {
     return withoutTiming(id).timing(Timing.LOCAL);
