@@ -63,7 +63,9 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName("The plan of a joining member has no founders")
+  @DisplayName(
+      "The builder creates a plan without initial members for a member that joins an existing"
+          + " cluster")
   void planOfAJoiner() {
     ElectionPlan plan = plan(joining("place-4"));
 
@@ -74,7 +76,8 @@ class ElectionBuilderTest {
 
   @Test
   @DisplayName(
-      "With expectMembers, the plan has the supplier of members instead of a list of founders")
+      "With expectMembers(), the builder passes a member supplier to the engine instead of a list"
+          + " of initial members")
   void planOfOneThatExpectsOthers() {
     Supplier<List<Member>> supplier = List::of;
     ElectionPlan plan = plan(expecting(3, supplier).priority(7));
@@ -129,7 +132,8 @@ class ElectionBuilderTest {
 
   @Test
   @DisplayName(
-      "start() reports all configuration errors together, each with its setting, value and rule")
+      "ElectionBuilder.start() reports all configuration errors together, each with its setting,"
+          + " value and violated rule")
   void allFaultsTogether() {
     ElectionBuilder builder =
         Election.builder("x")
@@ -232,8 +236,8 @@ class ElectionBuilderTest {
 
   @Test
   @DisplayName(
-      "The builder refuses a yieldAfter that is below the longest election timeout, but accepts"
-          + " zero")
+      "The builder refuses a yieldAfter duration that is shorter than the maximum election"
+          + " timeout, but accepts zero")
   void yieldAfter() {
     assertEquals(List.of(), faults(valid().yieldAfter(Duration.ZERO)));
     List<Fault> faults = faults(valid().yieldAfter(Duration.ofMillis(1)));
@@ -246,7 +250,8 @@ class ElectionBuilderTest {
 
   @Test
   @DisplayName(
-      "The builder refuses a stretchUpTo below the shortest election timeout or above an hour")
+      "The builder refuses a stretchUpTo duration that is shorter than the minimum election"
+          + " timeout or longer than an hour")
   void stretchUpTo() {
     assertEquals(List.of(), faults(valid().stretchUpTo(Duration.ofMillis(150))));
     assertEquals(List.of(), faults(valid().stretchUpTo(Duration.ofHours(1))));
@@ -262,7 +267,8 @@ class ElectionBuilderTest {
 
   @Test
   @DisplayName(
-      "If a transport throws while it checks an address, the builder reports a configuration error")
+      "If a transport throws while validating an address, the builder reports a configuration"
+          + " error")
   void transportThatFails() {
     TransportProvider failing =
         new PlainTransport(
@@ -275,7 +281,9 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName("The builder requires a member that can lead, and exactly one storage for the vote")
+  @DisplayName(
+      "The builder requires at least one member that can lead, and exactly one way of storing"
+          + " votes")
   void members() {
     ElectionBuilder alone = withTransport(Election.builder("a")).volatileVotes();
     assertEquals(List.of("members"), settingsOf(faults(alone)));
@@ -290,7 +298,8 @@ class ElectionBuilderTest {
 
   @Test
   @DisplayName(
-      "If no engine or transport is installed, start() fails with the names of the missing modules")
+      "If no engine or transport is installed, ElectionBuilder.start() throws an error that lists"
+          + " the missing modules")
   void nothingInstalled() {
     ConfigurationException refusal =
         assertThrows(ConfigurationException.class, () -> members("a").volatileVotes().start());
@@ -303,7 +312,9 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName("The builder rejects a null argument immediately, with the name of the parameter")
+  @DisplayName(
+      "The builder rejects a null argument immediately with a NullPointerException that contains"
+          + " the parameter name")
   void nullIsRefused() {
     ElectionBuilder builder = valid();
     assertNamed("id", () -> Election.builder(null));

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Election.builderFrom")
+@DisplayName("Configuration from properties with Election.builderFrom()")
 class GivenPropertiesTest {
 
   private static final List<Member> BOTH = List.of(Member.of("a", "h:1"), Member.of("b", "h:2"));
@@ -72,7 +72,8 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("builderFrom accepts the same keys as the command's options file")
+  @DisplayName(
+      "Election.builderFrom() accepts the same keys as the options file of the command-line tool")
   void keys() {
     ElectionBuilder builder =
         builder(
@@ -99,7 +100,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "builderFrom accepts the members as an indexed list, under the key member or members")
+      "Election.builderFrom() accepts the members as an indexed list under either key, 'member' or"
+          + " 'members'")
   void lists() {
     for (String key : List.of("member", "members")) {
       ElectionBuilder indexed = builder("id=a", "state=s", key + "[0]=a=h:1", key + "[1]=b=h:2");
@@ -130,7 +132,7 @@ class GivenPropertiesTest {
         "replicas[0]=h:1¶replicas[2]=h:2 | without [1]"
       })
   @DisplayName(
-      "builderFrom refuses a list that looks truncated, has a gap in its indexes, or is given"
+      "builderFrom() refuses a list that looks truncated, has a gap in its indexes, or is given"
           + " twice with different entries")
   void cutLists(String lines, String cause) {
     String identity = lines.startsWith("replicas") ? "replica-address=h:1¶" : "id=a¶state=s¶";
@@ -142,7 +144,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "builderFrom refuses a comment after a value and trims white space, as the options file does")
+      "Like the command-line options file, builderFrom() refuses a comment after a value and trims"
+          + " white space")
   void writtenText(@TempDir Path folder) throws IOException {
     for (String state : List.of("/v # votes", "/v ; votes", "/v;votes", "/v\u00a0// votes")) {
       List<String> faults = faults(builder("id=a", "member=a=h:1", "state=" + state));
@@ -158,8 +161,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "builderFrom with a function uses the first spelling of a key, and copes with Micronaut's"
-          + " results for indexed keys")
+      "When given a function, builderFrom() uses the first matching spelling of a key, and"
+          + " supports indexed keys as Micronaut resolves them")
   void frameworksAsFunctions() {
     assertEquals(
         Duration.ofSeconds(20),
@@ -196,7 +199,8 @@ class GivenPropertiesTest {
         "tls-key=-----BEGIN PRIVATE KEY----- SECRET -----END | not its content"
       })
   @DisplayName(
-      "builderFrom refuses a setting in an unsupported form, and the error contains no secret")
+      "builderFrom() refuses a setting in an unsupported form without revealing secrets in the"
+          + " error message")
   void otherForms(String lines, String cause) {
     String faults = faults(builder(("id=a¶member=a=h:1¶state=s¶" + lines).split("¶"))).toString();
 
@@ -204,7 +208,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("An error message replaces the control characters in a property's value")
+  @DisplayName(
+      "Control characters in a property value are replaced with question marks in the error"
+          + " message")
   void plainMessages() {
     ElectionBuilder builder = builder("id=a\n\u001b[2Jb", "state=s");
 
@@ -215,7 +221,7 @@ class GivenPropertiesTest {
 
   @ParameterizedTest
   @CsvSource({"0s, 0", "0, 0", "PT20S, 20000", "pt0.5s, 500", "20 s, 20000", "0.5H, 1800000"})
-  @DisplayName("builderFrom accepts durations in common notations, such as 20 s, 0.5H and PT20S")
+  @DisplayName("builderFrom() accepts durations in common notations, such as 20 s, 0.5H and PT20S")
   void durations(String text, long millis) {
     assertEquals(
         Duration.ofMillis(millis),
@@ -232,8 +238,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "builderFrom with a map refuses unknown keys with a suggestion, and does not print their"
-          + " values")
+      "When given a map, builderFrom() refuses unknown keys and suggests a similar key, without"
+          + " printing the values")
   void unknownKeys() {
     Map<String, String> properties =
         Map.of(
@@ -261,7 +267,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("builderFrom skips the environment variables that Kubernetes and the command set")
+  @DisplayName(
+      "builderFrom() ignores the ELECTION_ environment variables that Kubernetes and the"
+          + " command-line tool set for other purposes")
   void environment() {
     Map<String, String> variables =
         Map.of(
@@ -284,8 +292,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "builderFrom with a map accepts nested values, default properties, and a key after a"
-          + " byte-order mark")
+      "When given a map, builderFrom() accepts nested maps, the defaults of a Properties object,"
+          + " and a leading byte-order mark")
   void formsOfMaps() throws IOException {
     Map<String, Object> yaml =
         Map.of(
@@ -303,7 +311,8 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("builderFrom with a map accepts the keys that a custom transport reads")
+  @DisplayName(
+      "When given a map, builderFrom() does not report the keys of a custom transport as unknown")
   void keysOfTransport() {
     List<String> seen = new ArrayList<>();
     TransportProvider own =
@@ -334,8 +343,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "The properties joining, or expect with discover, configure a member without a list of"
-          + " founders")
+      "The property 'joining', or the properties 'expect' and 'discover', configure a member"
+          + " without a list of initial members")
   void withoutList() {
     assertEquals(
         List.of(), plan(builder("id=a", "state=s", "member=a=h:1", "joining=true")).founders());
@@ -346,7 +355,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("The key replicas is enough to configure a replica, and may be an indexed list")
+  @DisplayName(
+      "The property 'replicas' is sufficient to configure a replica, and may be given as an"
+          + " indexed list")
   void replica() {
     ElectionPlan plan = plan(builder("replicas=127.0.0.1:1"));
     assertEquals(Member.of("127.0.0.1:1", "127.0.0.1:1"), plan.self());
@@ -357,7 +368,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("builderFrom passes replica-staleness and first-term-from-clock to the engine")
+  @DisplayName(
+      "builderFrom() passes the properties 'replica-staleness' and 'first-term-from-clock' to the"
+          + " engine")
   void startOptions() {
     StartOptions replica =
         options(
@@ -374,8 +387,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "builderFrom passes minimum-founders to the engine, and refuses a number that cannot be"
-          + " reached")
+      "builderFrom() passes the property 'minimum-founders' to the engine, and refuses a value"
+          + " above the number of listed replicas")
   void minimumFounders() {
     assertEquals(1, options(builder("replicas=127.0.0.1:1")).minimumFounders());
     assertEquals(
@@ -399,7 +412,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "builderFrom passes replica-zone to the engine, and a blank or overlong zone is refused")
+      "builderFrom() passes the property 'replica-zone' to the engine, and the builder refuses a"
+          + " blank or overlong zone name")
   void replicaZone() {
     assertEquals(Optional.empty(), options(builder("replicas=127.0.0.1:1")).replicaZone());
     for (String zone : List.of("eu-west-1a", "Rack 7", "n".repeat(253))) {
@@ -442,7 +456,9 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("The properties also apply to a replica whose list is set by calling replicas()")
+  @DisplayName(
+      "A builder that was created from properties still applies them if the replica list is set by"
+          + " calling replicas()")
   void replicaByCall() {
     ElectionPlan plan =
         plan(builder("group=web", "replica-address=h:2").replicas(() -> List.of("h:1", "h:2")));
@@ -453,8 +469,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "builderFrom refuses keys that a replica would ignore, and replica keys without the key"
-          + " replicas")
+      "builderFrom() refuses properties that do not apply to the kind of member, such as 'state'"
+          + " for a replica")
   void ignoredKeys() {
     for (String line :
         List.of(
@@ -484,7 +500,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "builderFrom reports malformed values and broken rules together, each with its key and value")
+      "builderFrom() reports all malformed and invalid values together, each with its key and"
+          + " value")
   void allFaults() {
     List<String> faults =
         faults(
@@ -510,7 +527,7 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("The key state is not required if volatileVotes() is called on the builder")
+  @DisplayName("The property 'state' is not required if volatileVotes() is called on the builder")
   void otherStorage() {
     assertEquals(
         new ElectionPlan.Storage.Volatile(),
@@ -518,7 +535,7 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("builderFrom refuses TLS settings if the transport does not support them")
+  @DisplayName("builderFrom() refuses TLS settings if the transport does not support them")
   void ignoredTls() {
     assertEquals(
         List.of("tls-cert is given; transport 'plain' does not support it"),
@@ -527,8 +544,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "If the transport refuses an address, the error contains the key under which the address was"
-          + " given")
+      "If the transport refuses an address, the error message contains the property key that"
+          + " supplied the address")
   void namesTheKeyOfAnAddress() {
     ElectionBuilder builder =
         builder("id=a", "members=a=http://h:1", "state=s", "eligible=False", "yield-after=0ms")
@@ -540,8 +557,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "task-grace may be up to an hour and close-timeout up to 90 minutes, and the errors state"
-          + " these limits")
+      "The builder limits 'task-grace' to an hour and 'close-timeout' to 90 minutes, and its error"
+          + " messages state these limits")
   void longGrace() {
     for (int minutes : List.of(40, 45, 60)) {
       assertEquals(
@@ -569,8 +586,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "A configuration error maps to the same key whether the builder was created from properties"
-          + " or not")
+      "Each configuration error can be mapped to a property key, whether or not the builder was"
+          + " created from properties")
   void keysOfFaults() {
     for (ElectionBuilder builder :
         List.of(builder("id=a", "members=a=h:1"), Election.builder("a").member("a", "h:1"))) {
@@ -599,7 +616,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "If neither an id nor replicas are configured, the error suggests replicas as an alternative")
+      "If neither a member id nor a replica list is configured, the error message suggests a"
+          + " replica list as an alternative")
   void nobody() {
     for (ElectionBuilder builder :
         List.of(
@@ -628,7 +646,8 @@ class GivenPropertiesTest {
         "'[ \"%s\", \"%s\", ]'"
       })
   @DisplayName(
-      "Properties and replicas() both accept lists with commas, white space, quotes or brackets")
+      "A list of replicas or members may be separated by commas or white space, and enclosed in"
+          + " quotes or brackets")
   void writtenLists(String form) {
     String replicas = form.formatted("[::1]:1", "127.0.0.1:2");
     for (ElectionBuilder builder :
@@ -654,7 +673,8 @@ class GivenPropertiesTest {
         "[%s, ] | only entry"
       })
   @DisplayName(
-      "A list with wrong punctuation is refused with a single error that describes the punctuation")
+      "A list of replicas or members with wrong punctuation causes a single error, which describes"
+          + " the mistake")
   void punctuation(String form, String cause) {
     String replicas = form.formatted("127.0.0.1:1", "127.0.0.1:2");
     for (ElectionBuilder builder :
@@ -669,7 +689,7 @@ class GivenPropertiesTest {
   }
 
   @Test
-  @DisplayName("A list of 20,000 bracketed addresses is refused without a stack overflow")
+  @DisplayName("A replica list of 20,000 bracketed addresses is refused without a stack overflow")
   void manyBrackets() {
     assertEquals(1, faults(builder("replicas=[" + "[::1]:1,".repeat(20_000) + "]")).size());
   }

@@ -24,7 +24,8 @@ class MemberSuppliersTest {
 
   @Test
   @DisplayName(
-      "MemberSuppliers.dns returns a member for each address of a name, with the address as its id")
+      "MemberSuppliers.dns() returns one member for each IP address of a DNS name, and uses the"
+          + " address as the member id")
   void addressesAreMembers() {
     assertEquals(
         List.of(Member.of("127.0.0.1", "127.0.0.1:7400")),
@@ -36,8 +37,8 @@ class MemberSuppliersTest {
 
   @Test
   @DisplayName(
-      "MemberSuppliers.dns throws for a name that cannot be resolved, instead of returning no"
-          + " members")
+      "MemberSuppliers.dns() throws if the DNS name cannot be resolved, instead of returning an"
+          + " empty list")
   void unknownName() {
     // The JDK rejects a malformed IPv6 literal without asking a name server.
     assertThrows(
@@ -45,7 +46,9 @@ class MemberSuppliersTest {
   }
 
   @Test
-  @DisplayName("MemberSuppliers refuses a blank name, because the JDK resolves it to this machine")
+  @DisplayName(
+      "MemberSuppliers refuses a blank DNS name, because the JDK would resolve it to the local"
+          + " machine")
   void blankName() {
     for (String blank : List.of("", " ")) {
       assertThrows(IllegalArgumentException.class, () -> MemberSuppliers.dns(blank, 7400));
@@ -63,8 +66,8 @@ class MemberSuppliersTest {
 
   @Test
   @DisplayName(
-      "MemberSuppliers.hosts uses each host's name as its member id, even after the host's address"
-          + " changes")
+      "MemberSuppliers.hosts() uses host names as member ids, so an id stays the same when the"
+          + " host's IP address changes")
   void hostsAreMembers() throws Exception {
     Names names = new Names();
     names.lead("web-1.web", "web-1.web.default.svc.cluster.local", "10.0.0.2");
@@ -82,7 +85,8 @@ class MemberSuppliersTest {
 
   @Test
   @DisplayName(
-      "MemberSuppliers.hosts throws if a host has no reverse DNS name, or a wrong reverse DNS name")
+      "MemberSuppliers.hosts() throws if a host's reverse DNS name is missing or does not resolve"
+          + " to the host's address")
   void hostsWithoutNames() throws Exception {
     Names nameless = new Names();
     nameless.lead("one.web", "10.0.0.1", "10.0.0.1");
@@ -102,8 +106,8 @@ class MemberSuppliersTest {
 
   @Test
   @DisplayName(
-      "MemberSuppliers.hosts keeps a numbered or already known host whose reverse DNS name belongs"
-          + " to another service")
+      "MemberSuppliers.hosts() still finds a numbered or known host if its reverse DNS lookup"
+          + " returns the name of another service")
   void hostsWithASecondService() throws Exception {
     Names names = new Names();
     names.lead("pod-0.web", "pod-0.web.default.svc", "10.0.0.1");
@@ -121,8 +125,8 @@ class MemberSuppliersTest {
 
   @Test
   @DisplayName(
-      "MemberSuppliers.hosts throws if a host name of the service does not resolve, instead of"
-          + " skipping the host")
+      "MemberSuppliers.hosts() throws if the name of a host does not resolve, instead of omitting"
+          + " that host")
   void hostsWithAFailingLookup() throws Exception {
     Names names = new Names();
     names.lead("web-0.web", "web-0.web.default.svc", "10.0.0.1");

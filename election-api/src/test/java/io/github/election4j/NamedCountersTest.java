@@ -92,14 +92,16 @@ class NamedCountersTest {
   }
 
   @Test
-  @DisplayName("NamedCounters.byName returns each counter under its released name")
+  @DisplayName(
+      "NamedCounters.byName() returns each counter under the name that earlier releases use")
   void byName() {
     assertEquals(BY_NAME, text(named(each(Map.of("over-limit-x", 25L))).byName()));
   }
 
   @Test
   @DisplayName(
-      "NamedCounters.byPath returns each counter under its path in the ElectionCounters records")
+      "NamedCounters.byPath() returns each counter under its dotted path of record components,"
+          + " such as tasks.failures")
   void byPath() throws ReflectiveOperationException {
     ElectionCounters counters = each(Map.of("over-limit-x", 25L));
     Map<String, Double> expected =
@@ -137,8 +139,8 @@ class NamedCountersTest {
 
   @Test
   @DisplayName(
-      "A counter that is added to NamedCounters appears in byName and byPath, and an invalid"
-          + " counter is refused")
+      "NamedCounters.with() adds a counter to both byName() and byPath(), and refuses an invalid"
+          + " name or a negative value")
   void further() {
     NamedCounters more = named(each(Map.of())).with("further", 3);
     assertEquals(3, more.byName().get("further"));
@@ -149,8 +151,8 @@ class NamedCountersTest {
 
   @Test
   @DisplayName(
-      "NamedCounters omits a transport's counter if it is negative, or if its name is invalid or"
-          + " reserved")
+      "NamedCounters omits a transport's counter if the value is negative, or if the name is"
+          + " invalid or reserved")
   void customTransport() {
     assertEquals(
         named(each(Map.of())).byName(),
@@ -159,8 +161,8 @@ class NamedCountersTest {
 
   @Test
   @DisplayName(
-      "A MemberReport encodes counters, times, ineligibility and cautions under the released keys,"
-          + " and decodes them again")
+      "A MemberReport is encoded with the keys that earlier releases use, and is decoded to the"
+          + " original values")
   void report() {
     Map<String, Long> sent =
         new MemberReport(
@@ -184,7 +186,8 @@ class NamedCountersTest {
 
   @Test
   @DisplayName(
-      "A MemberReport drops counters whose names would be read as an ineligibility or a caution")
+      "A MemberReport omits counters whose names begin with the reserved prefixes 'not-eligible-'"
+          + " or 'caution-'")
   void forged() {
     assertEquals(
         Map.of(),
@@ -206,8 +209,8 @@ class NamedCountersTest {
 
   @Test
   @DisplayName(
-      "A MemberReport with too many counters is cut to the limit, and keeps its ineligibility and"
-          + " cautions")
+      "A MemberReport that exceeds MAX_COUNTERS drops counters, but keeps its cautions and its"
+          + " reasons for ineligibility")
   void fits() {
     Map<String, Long> transport = new LinkedHashMap<>();
     for (int name = 0; name < 2 * WireLimits.MAX_COUNTERS; name++) {

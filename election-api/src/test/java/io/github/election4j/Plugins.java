@@ -20,8 +20,8 @@ import java.util.spi.ToolProvider;
 
 /**
  * Writes, compiles and installs service providers for a test, in a separate module or on a class
- * path. The builder then finds these providers as it finds those of users. Ordinary test classes
- * cannot serve this purpose, because they belong to the module of the API.
+ * path. The builder then discovers them in the same way as a user's providers. Ordinary test
+ * classes cannot serve this purpose, because they belong to the module of the API.
  */
 record Plugins(Path folder) {
 
@@ -101,8 +101,9 @@ record Plugins(Path folder) {
   }
 
   /**
-   * Adds a pod source whose own pod is "own". The source lists pods with IPv4 and IPv6 addresses.
-   * It always fails for the selector "down", and fails once for the selector "slow".
+   * Adds a {@code PodSource} that lists pods with IPv4 and IPv6 addresses, and reports the pod
+   * named "own" as the local pod. Listing always fails for the selector "down", and fails once for
+   * the selector "slow".
    */
   Plugins podSource() throws IOException {
     return provider("Pods", "PodSource", "", POD_SOURCE);

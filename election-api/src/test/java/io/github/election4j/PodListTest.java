@@ -71,8 +71,8 @@ class PodListTest {
         "kubernetes:app in (a, b),!canary:1 | kubernetes:app in (a,b),!canary:1"
       })
   @DisplayName(
-      "A pod list is parsed regardless of spaces and of the case of its prefix, and has a"
-          + " staleness of zero")
+      "A 'kubernetes:' replica list is parsed regardless of extra spaces and of the case of the"
+          + " prefix, and is never stale")
   void isRead(String text, String read) {
     ReplicaList list = ReplicaList.parse(text);
     assertEquals(read, list.toString());
@@ -92,7 +92,9 @@ class PodListTest {
         "kubernetes://app=report:7400",
         "kubernetes:app=a&watch=1:7400"
       })
-  @DisplayName("A pod list with a missing or invalid selector or port is refused with an example")
+  @DisplayName(
+      "A 'kubernetes:' replica list with a missing or invalid selector or port is refused, and the"
+          + " error message gives an example")
   void isRefused(String text) {
     String message =
         assertThrows(IllegalArgumentException.class, () -> ReplicaList.parse(text)).getMessage();
@@ -100,7 +102,9 @@ class PodListTest {
   }
 
   @Test
-  @DisplayName("A host named kubernetes is not mistaken for a pod list")
+  @DisplayName(
+      "The address of a host named 'kubernetes' is not mistaken for a replica list of Kubernetes"
+          + " pods")
   void leavesHostNames() {
     assertTrue(ReplicaList.parse("kubernetes:7400").isDnsName());
     assertTrue(ReplicaList.parse("kubernetes:7400, other:7400").isFixed());
@@ -108,8 +112,8 @@ class PodListTest {
 
   @Test
   @DisplayName(
-      "A pod list contains each pod once, even a pod without an address of the preferred IP"
-          + " version")
+      "A Kubernetes replica list contains each pod exactly once, even if the pod has no address of"
+          + " the preferred IP version")
   void hasEachPodOnce() {
     ReplicaList list = ReplicaList.parse("kubernetes:app=report:1");
     assertEquals(List.of("127.0.0.1:1", "127.0.0.3:1", "[fd00:0:0:0:0:0:0:2]:1"), addresses(list));
@@ -120,7 +124,8 @@ class PodListTest {
 
   @Test
   @DisplayName(
-      "If the pod source fails, the pod list throws an exception with the source's message")
+      "If the pods cannot be listed, a Kubernetes replica list throws an exception with the"
+          + " PodSource's error message")
   void fails() {
     ReplicaList list = ReplicaList.parse("kubernetes:down:1");
     assertEquals("no reply", assertThrows(UncheckedIOException.class, list::members).getMessage());
@@ -128,8 +133,8 @@ class PodListTest {
 
   @Test
   @DisplayName(
-      "A replica with a pod list uses the address of its own pod, whether configured by replicas()"
-          + " or by a property")
+      "A replica with a Kubernetes replica list uses its own pod's address, whether the list is"
+          + " set by replicas() or by a property")
   void givesOwnAddress() {
     String text = "kubernetes:app=report,tier=worker:1";
     for (ElectionBuilder builder :
@@ -142,8 +147,8 @@ class PodListTest {
 
   @Test
   @DisplayName(
-      "A starting replica requests the pod list again if the first request for its own address"
-          + " fails")
+      "A starting replica retries listing the Kubernetes pods if the first attempt to find its own"
+          + " address fails")
   void repeatsTheFirstRequest() {
     assertEquals(
         "127.0.0.3:1 over any",
@@ -152,8 +157,8 @@ class PodListTest {
 
   @Test
   @DisplayName(
-      "If no pod source is installed, the error for a pod list refers to the artifact"
-          + " election-kubernetes")
+      "If no PodSource is installed, the error for a Kubernetes replica list refers to the"
+          + " artifact election-kubernetes")
   void namesMissingArtifact() {
     restoreLoader();
     ElectionBuilder builder =

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The lookup of engines, transports and observers")
+@DisplayName("The discovery of engines, transports and observers by ServiceLoader")
 class ProvidersTest {
 
   private static final String ENGINE_PROVIDED =
@@ -47,8 +47,8 @@ class ProvidersTest {
 
   @Test
   @DisplayName(
-      "start() finds the engine and the only usable transport in a module, and skips a transport"
-          + " whose name is null")
+      "The builder selects the only usable transport, and skips a transport whose name() returns"
+          + " null")
   void onlyOneTransport() throws IOException {
     install("\"alpha\"", "null");
     assertEquals("a over alpha", builder().start().toString());
@@ -59,7 +59,8 @@ class ProvidersTest {
 
   @Test
   @DisplayName(
-      "start() refuses the library's engine if it is in a different module layer than the API")
+      "The builder refuses the library's engine if the engine is in a different module layer than"
+          + " the API")
   void engineInAnotherLayer() throws IOException {
     plugins.transport("Alpha", "\"alpha\"");
     Thread.currentThread()
@@ -76,8 +77,8 @@ class ProvidersTest {
 
   @Test
   @DisplayName(
-      "start() finds a transport by name even if another transport is broken, and prefers a given"
-          + " instance to a name")
+      "The builder selects a transport by name even if another transport is broken, but a given"
+          + " transport instance takes precedence")
   void byName() throws IOException {
     installThreeTransports();
     assertEquals("a over alpha", builder().transport("alpha").start().toString());
@@ -89,8 +90,8 @@ class ProvidersTest {
 
   @Test
   @DisplayName(
-      "If several transports are installed, start() requires a name, and lists the transports with"
-          + " their modules")
+      "If several transports are installed and none is selected, the error message lists the"
+          + " transports and their modules")
   void severalTransports() throws IOException {
     installThreeTransports();
     Fault fault = onlyFault(builder());
@@ -112,7 +113,7 @@ class ProvidersTest {
 
   @Test
   @DisplayName(
-      "If another transport is installed, the transport inmemory is used only when it is selected"
+      "If another transport is installed, the in-memory transport is used only when it is selected"
           + " by name")
   void inMemoryGivesWay() throws IOException {
     install("\"inmemory\"", "\"alpha\"");
@@ -121,7 +122,7 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("start() refuses two transports with the same name")
+  @DisplayName("The builder refuses a transport name that two installed transports share")
   void sameName() throws IOException {
     install("\"same\"", "\"same\"");
     assertEquals(
@@ -131,7 +132,7 @@ class ProvidersTest {
 
   @Test
   @DisplayName(
-      "start() finds an engine on the class path even if the service file also lists a missing"
+      "The builder finds an engine on the class path even if the service file also lists a missing"
           + " class")
   void classPath() throws IOException {
     try (URLClassLoader loader =
@@ -143,7 +144,7 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("start() refuses two installed engines, and the error lists both")
+  @DisplayName("If two engines are installed, the builder refuses to start and lists both engines")
   void twoEngines() throws IOException {
     plugins.write("Another", "package plugins; public class Another extends Engine {}");
     use(
@@ -159,8 +160,8 @@ class ProvidersTest {
 
   @Test
   @DisplayName(
-      "The error for a missing socket transport gives the artifact, and the --add-modules option"
-          + " for jlink")
+      "If the socket transport is missing, the error message states the artifact to add and the"
+          + " --add-modules option for jlink")
   void ownTransportIsMissing() throws IOException {
     installThreeTransports();
 
@@ -175,7 +176,9 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("start() detects a fat jar that has lost the service file of a transport")
+  @DisplayName(
+      "If a fat jar contains the socket transport but not its service file, the error message"
+          + " points to the missing service file")
   void lostServiceFile() throws IOException {
     plugins.write(
         "SocketTransport",
@@ -192,7 +195,9 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("start() does not search for an engine if the builder was given an engine")
+  @DisplayName(
+      "The builder uses an engine that is passed to engine(), instead of searching for an"
+          + " installed engine")
   void engineIsGiven() throws Exception {
     ClassLoader withEngine = plugins.installAsModule(ENGINE_PROVIDED);
     use(ClassLoader.getPlatformClassLoader());
@@ -206,8 +211,8 @@ class ProvidersTest {
 
   @Test
   @DisplayName(
-      "All observer providers are found, and a broken provider throws its error when the engine"
-          + " uses it")
+      "A broken observer provider does not hide the other providers, and throws only when the"
+          + " engine uses it")
   void observers() throws Exception {
     plugins.observer("First", true).observer("Broken", false).observer("Second", true);
     use(

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Member.rankedFor and Member.rankedEvenly")
+@DisplayName("The assignment of priorities by Member.rankedFor() and Member.rankedEvenly()")
 class RankedMembersTest {
 
   private static final int GROUPS = 20_000;
@@ -46,8 +46,8 @@ class RankedMembersTest {
   @ValueSource(ints = {2, 3, 5, 7})
   @Tag("thorough")
   @DisplayName(
-      "rankedFor spreads the leaders of many groups evenly within 10%, and likewise the groups of"
-          + " a failed member")
+      "Member.rankedFor() distributes the leaders of many groups evenly to within 10%, even after"
+          + " a member has failed")
   void shares(int count) {
     List<Member> members = members(count);
     Map<String, Integer> first = new HashMap<>();
@@ -65,7 +65,8 @@ class RankedMembersTest {
 
   @Test
   @DisplayName(
-      "rankedFor returns the same order on every JVM, regardless of the order of its input")
+      "Member.rankedFor() returns the same order on every JVM, regardless of the order of its"
+          + " input")
   void sameEverywhere() {
     List<Member> members = members(3);
     assertEquals(List.of("node-0", "node-1", "node-2"), order(17, members));
@@ -74,8 +75,8 @@ class RankedMembersTest {
 
   @Test
   @DisplayName(
-      "rankedFor leaves a witness unchanged, and gives the other members distinct priorities"
-          + " starting at 1")
+      "Member.rankedFor() keeps priority 0 for a witness, and assigns distinct positive priorities"
+          + " to the other members")
   void priorities() {
     List<Member> members =
         List.of(
@@ -95,8 +96,8 @@ class RankedMembersTest {
   }
 
   /**
-   * Counts for each member the groups in which it has the rank {@code place}, and asserts that
-   * these counts differ by at most one.
+   * Counts, for each member, the groups in which the member has the rank {@code place}. Asserts
+   * that these counts differ by at most one.
    */
   private static void assertWithinOne(
       Collection<List<Member>> groups, int place, List<Member> among) {
@@ -116,8 +117,8 @@ class RankedMembersTest {
   @ValueSource(ints = {2, 3, 4, 5, 7})
   @Tag("thorough")
   @DisplayName(
-      "With rankedEvenly, each member is first or second choice in the same number of groups, give"
-          + " or take one")
+      "Member.rankedEvenly() ranks every member first, and likewise second, in the same number of"
+          + " groups, plus or minus one")
   void evenShares(int count) {
     List<Member> members = members(count);
     for (int groups = 0; groups <= 60; groups++) {
@@ -136,8 +137,8 @@ class RankedMembersTest {
 
   @Test
   @DisplayName(
-      "rankedEvenly does not depend on the order of its input, and leaves witnesses and observers"
-          + " unchanged")
+      "Member.rankedEvenly() does not depend on the order of its input, and leaves witnesses and"
+          + " observers unchanged")
   void evenInAnyOrder() {
     List<Member> members = new ArrayList<>(members(3));
     List<Member> others =
@@ -152,7 +153,9 @@ class RankedMembersTest {
   }
 
   @Test
-  @DisplayName("rankedEvenly prefers the same leader as rankedFor in over 95% of 1,000 groups")
+  @DisplayName(
+      "Member.rankedEvenly() chooses the same preferred leader as Member.rankedFor() in over 95%"
+          + " of 1,000 groups")
   void evenMovesFewLeaders() {
     List<Member> members = members(3);
     long moved =

@@ -50,7 +50,7 @@ class ScheduleTest {
   }
 
   @Test
-  @DisplayName("A periodic schedule has the same ticks regardless of when a process starts")
+  @DisplayName("A periodic schedule is due at the same times regardless of when a process starts")
   void every() {
     Schedule schedule = Schedule.every(Duration.ofMinutes(10));
     List<String> expected = List.of("2026-01-01T12:10:00Z", "2026-01-01T12:20:00Z");
@@ -60,7 +60,7 @@ class ScheduleTest {
   }
 
   @Test
-  @DisplayName("A daily schedule has exactly one tick on the day when summer time begins")
+  @DisplayName("A daily schedule is due exactly once on the day when daylight saving time begins")
   void dailyInAGap() {
     assertEquals(
         List.of("2026-03-28T01:30:00Z", "2026-03-29T01:30:00Z", "2026-03-30T00:30:00Z"),
@@ -68,7 +68,7 @@ class ScheduleTest {
   }
 
   @Test
-  @DisplayName("A daily schedule has exactly one tick on the day when summer time ends")
+  @DisplayName("A daily schedule is due exactly once on the day when daylight saving time ends")
   void dailyInAnOverlap() {
     List<String> expected =
         List.of("2026-10-24T00:30:00Z", "2026-10-25T00:30:00Z", "2026-10-26T01:30:00Z");
@@ -81,7 +81,8 @@ class ScheduleTest {
 
   @Test
   @DisplayName(
-      "An hourly schedule ticks in both occurrences of the hour that repeats when summer time ends")
+      "An hourly schedule is due in both occurrences of the hour that repeats when daylight saving"
+          + " time ends")
   void hourlyInAnOverlap() {
     assertEquals(
         List.of("2026-10-25T00:30:00Z", "2026-10-25T01:30:00Z", "2026-10-25T02:30:00Z"),
@@ -89,7 +90,8 @@ class ScheduleTest {
   }
 
   @Test
-  @DisplayName("A schedule with a fixed delay has no ticks")
+  @DisplayName(
+      "Schedule.next() returns empty for a fixed-delay schedule, which has no fixed run times")
   void fixedDelay() {
     Schedule schedule =
         Schedule.fixedDelay(Duration.ofSeconds(2)).withInitialDelay(Duration.ofSeconds(3));
@@ -101,8 +103,8 @@ class ScheduleTest {
 
   @Test
   @DisplayName(
-      "atLeastOnceWithin stores its window, and refuses a window of zero or a schedule with a"
-          + " fixed delay")
+      "Schedule.atLeastOnceWithin() stores its time window, and is invalid with a window of zero"
+          + " or a fixed-delay schedule")
   void atLeastOnce() {
     Duration hour = Duration.ofHours(1);
     Schedule hourly = Schedule.every(hour);

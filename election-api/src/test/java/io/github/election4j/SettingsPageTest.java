@@ -36,7 +36,10 @@ class SettingsPageTest {
   private static final Map<String, String> BUILDER_NAMES =
       Map.of("promise", "lease", "onShutdown", "handOverOnShutdown");
 
-  /** Matches a table row, and captures the key and, if it is a single value, the default. */
+  /**
+   * Matches a row of the settings table. Captures the key, and captures the default if the default
+   * is a single value.
+   */
   private static final Pattern ROW =
       Pattern.compile("^\\| `([a-z-]+)` \\|[^|]*\\| (?:`([^`]*)` \\|)?", Pattern.MULTILINE);
 
@@ -58,7 +61,7 @@ class SettingsPageTest {
   }
 
   @Test
-  @DisplayName("Each component of the ElectionSettings records has a key in the table of settings")
+  @DisplayName("Each component of the ElectionSettings records has a property key in Settings.ALL")
   void tableIsComplete() {
     List<String> withoutKey =
         Stream.of(ElectionSettings.class, Timing.class, Lease.class, HandOver.class)
@@ -77,7 +80,8 @@ class SettingsPageTest {
     String text = Files.readString(PAGE);
     Set<String> missing = new TreeSet<>();
     for (Method method : ElectionBuilder.class.getDeclaredMethods()) {
-      // The method wording is exempt: only the starter calls it, and the Javadoc hides it too.
+      // wording() is exempt, because only the Spring Boot starter calls it and it is hidden from
+      // the Javadoc.
       boolean offered =
           Modifier.isPublic(method.getModifiers())
               && !method.isSynthetic()

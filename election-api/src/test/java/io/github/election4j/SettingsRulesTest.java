@@ -51,7 +51,10 @@ class SettingsRulesTest {
         DEFAULTS.withGroup(group).faults());
   }
 
-  /** Pairs of settings and the names of the settings that must be refused. */
+  /**
+   * Each case consists of an {@code ElectionSettings} value and the names of the settings that must
+   * be refused in it.
+   */
   static Stream<Arguments> rules() {
     Duration ages = Duration.ofSeconds(Long.MAX_VALUE);
     Duration back = Duration.ofSeconds(-1);
@@ -70,8 +73,8 @@ class SettingsRulesTest {
         arguments(DEFAULTS.withTiming(timing(50, 300, 150, 100)), "maxElectionTimeout"),
         arguments(DEFAULTS.withTiming(timing(50, 150, 300, 150)), ""),
         arguments(DEFAULTS.withTiming(timing(50, 150, 300, 151)), "rpcTimeout"),
-        // The promise must not exceed the shortest election timeout (design, section 4), and the
-        // lease must outlast two heartbeat intervals.
+        // The lease promise must not exceed the shortest election timeout (design, section 4), and
+        // the lease must outlast two heartbeat intervals.
         arguments(DEFAULTS.withLease(lease(151, 0.1)), "lease"),
         arguments(DEFAULTS.withLease(lease(100, 0)), "lease"),
         arguments(DEFAULTS.withLease(lease(101, 0)), ""),
@@ -111,7 +114,8 @@ class SettingsRulesTest {
   }
 
   @Test
-  @DisplayName("A configuration error contains the setting, its value and the broken rule")
+  @DisplayName(
+      "A configuration error contains the name of the setting, its value and the violated rule")
   void faultsCanBeActedOn() {
     Fault fault = DEFAULTS.withTiming(timing(50, 150, 120, 100)).faults().get(0);
     assertEquals("120ms", fault.value());
@@ -123,7 +127,9 @@ class SettingsRulesTest {
   }
 
   @Test
-  @DisplayName("The settings records reject null immediately, with the name of the component")
+  @DisplayName(
+      "The ElectionSettings records reject null immediately with a NullPointerException that"
+          + " contains the component name")
   void nullIsRefused() {
     assertNamed("group", () -> DEFAULTS.withGroup(null));
     assertNamed("timing", () -> DEFAULTS.withTiming(null));

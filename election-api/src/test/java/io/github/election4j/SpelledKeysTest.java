@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Sets each key in the table of settings to a value other than its default. The test generates the
  * spellings of the keys itself, because {@code Spellings} is under test.
  */
-@DisplayName("The spellings of the keys of settings")
+@DisplayName("Alternative spellings of property keys")
 class SpelledKeysTest {
 
   private static final int RANDOM_SPELLINGS = 20;
@@ -42,8 +42,8 @@ class SpelledKeysTest {
       Map.of("id", "a", "member", "a=h:1", "state", "s");
 
   /**
-   * The test values, looked up by key and then by placeholder, so that most new settings need no
-   * entry.
+   * The value to set for each setting. A value is looked up by the setting's key and then by its
+   * placeholder, so that most new settings need no entry.
    */
   private static final Map<String, String> VALUES =
       Map.ofEntries(
@@ -73,8 +73,8 @@ class SpelledKeysTest {
   @ParameterizedTest
   @MethodSource("keys")
   @DisplayName(
-      "Each key of a setting has an effect, and has the same effect when spelled as an environment"
-          + " variable")
+      "Each property key changes the configuration, and has the same effect when it is spelled as"
+          + " an environment variable")
   void hasEffect(String key) {
     assertSameEffect(key, List.of(usual(names(key).getFirst()).getLast()));
   }
@@ -83,8 +83,8 @@ class SpelledKeysTest {
   @MethodSource("keys")
   @Tag("thorough")
   @DisplayName(
-      "Each key of a setting has the same effect in all usual spellings, whether read from a"
-          + " function or a map")
+      "Each property key has the same effect in camel case and with hyphens, dots or underscores,"
+          + " whether read from a function or a map")
   void usualSpellings(String key) {
     assertSameEffect(key, names(key).stream().flatMap(words -> usual(words).stream()).toList());
   }
@@ -106,8 +106,8 @@ class SpelledKeysTest {
   @MethodSource("keys")
   @Tag("thorough")
   @DisplayName(
-      "A key in a map has the same effect with any mix of cases and separators, and a misspelt key"
-          + " is reported")
+      "A property key in a map has the same effect with any mix of letter case and separators, but"
+          + " a misspelt key is refused")
   void anySpelling(String key) {
     SplittableRandom random = new SplittableRandom(key.hashCode());
     String expected = outcome(key, Optional.of(key), SpelledKeysTest::fromMap);

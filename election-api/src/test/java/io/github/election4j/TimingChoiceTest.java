@@ -67,7 +67,8 @@ class TimingChoiceTest {
           election=900-1800 heartbeat=120 preset=SHARED   | 120 900 1800 900 900
           """)
   @DisplayName(
-      "Explicit timing settings apply in any order, and the other times are derived from them")
+      "The builder applies explicit timing settings regardless of their order, and derives the"
+          + " remaining durations from them")
   void followed(String set, String expected) {
     ElectionSettings settings = builder(set).settings();
     Timing timing = settings.timing();
@@ -100,7 +101,8 @@ class TimingChoiceTest {
   @ParameterizedTest
   @CsvSource({"0", "3600001", "9223372036854775807"})
   @DisplayName(
-      "A heartbeat interval out of bounds is the only error, and no other time is derived from it")
+      "An out-of-range heartbeat interval causes exactly one error, because no other duration is"
+          + " derived from it")
   void absurd(String millis) {
     assertEquals(
         List.of("heartbeatInterval"),
@@ -110,7 +112,7 @@ class TimingChoiceTest {
   @ParameterizedTest
   @CsvSource({"0", "-5", "9223372036854775"})
   @DisplayName(
-      "A Timing with zero, negative or huge times causes configuration errors instead of an"
+      "A Timing with zero, negative or huge durations causes configuration errors instead of an"
           + " exception")
   void absurdBase(long seconds) {
     Duration time = Duration.ofSeconds(seconds);
@@ -122,8 +124,8 @@ class TimingChoiceTest {
 
   @Test
   @DisplayName(
-      "If a heartbeat interval is too long to derive the other times from, the first error is"
-          + " about that interval")
+      "If the heartbeat interval is too long for valid timeouts to be derived from it, the first"
+          + " error refers to the heartbeat interval")
   void tooLongToFollow() {
     assertEquals(
         "heartbeatInterval is 3600s; expected at most half of minElectionTimeout (1800s), so that"
@@ -133,8 +135,8 @@ class TimingChoiceTest {
 
   @Test
   @DisplayName(
-      "Raising only the heartbeat interval, RPC timeout, lease or election timeout gives valid"
-          + " settings")
+      "The settings stay valid if only one of the heartbeat interval, RPC timeout, lease and"
+          + " election timeout is increased")
   void noFault() {
     for (long millis = 50; millis <= 20_000; millis = millis * 3 / 2) {
       for (String set : List.of("heartbeat=%d", "rpc=%d", "lease=%d", "election=%d-20001")) {
@@ -161,15 +163,17 @@ class TimingChoiceTest {
           ceiling=9000 lease=600     | 9000
           """)
   @DisplayName(
-      "Setting any time explicitly turns off the stretching of timeouts, unless stretchUpTo is"
-          + " also set")
+      "An explicit timing setting disables the automatic lengthening of timeouts, unless"
+          + " stretchUpTo() is also called")
   void ceiling(String settings, long millis) {
     assertEquals(Duration.ofMillis(millis), builder(settings).stretchUpTo());
   }
 
   @ParameterizedTest
   @CsvSource({"grace=500, 300, false", "grace=500, 299, true", "preset=SHARED, 999, true"})
-  @DisplayName("The default timing allows any yieldAfter that the preset LOCAL allows")
+  @DisplayName(
+      "With the default timing, the builder accepts the same yieldAfter durations as with the"
+          + " preset Timing.LOCAL")
   void yieldAfter(String set, long millis, boolean refused) {
     Faults faults = new Faults();
     builder(set).yieldAfter(Duration.ofMillis(millis)).plan(new Providers(), faults);
@@ -178,7 +182,8 @@ class TimingChoiceTest {
 
   @Test
   @DisplayName(
-      "The default timeouts can stretch, but timeouts given by timing() or settings() are fixed")
+      "The default timeouts may lengthen automatically, but timeouts that are set by timing() or"
+          + " settings() are fixed")
   void settingsFixTheTimes() {
     Duration wide = Timing.WIDE.minElectionTimeout();
     Duration local = Timing.LOCAL.minElectionTimeout();

@@ -25,7 +25,8 @@ class TimingPageTest {
 
   @Test
   @DisplayName(
-      "settings.md gives the correct times of each preset, and how late a heartbeat may be")
+      "settings.md states the correct durations and the tolerated heartbeat delay for each timing"
+          + " preset")
   void presets() throws Exception {
     String time = "([\\d.]+ m?s) \\|";
     List<MatchResult> rows =

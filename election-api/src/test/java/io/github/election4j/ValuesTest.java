@@ -40,7 +40,9 @@ import org.junit.jupiter.api.function.Executable;
 class ValuesTest {
 
   @Test
-  @DisplayName("The value classes of the API reject null, with the name of the component")
+  @DisplayName(
+      "The value classes of the API reject null with a NullPointerException that contains the"
+          + " component name")
   void nullIsRefused() {
     assertNamed("id", () -> Member.of(null, "place-1"));
     assertNamed("address", () -> Member.of("a", null));
@@ -57,7 +59,7 @@ class ValuesTest {
   }
 
   @Test
-  @DisplayName("ElectionStatus and MembersChanged copy the list of members that they are given")
+  @DisplayName("ElectionStatus and MembersChanged make a defensive copy of the member list")
   void listsAreCopied() {
     List<Member> members = new ArrayList<>(List.of(Member.of("a", "place-1")));
     ElectionStatus status = status("default", Duration.ZERO, members);
@@ -68,7 +70,8 @@ class ValuesTest {
   }
 
   @Test
-  @DisplayName("The records of counters copy their maps, and order the entries by enum constant")
+  @DisplayName(
+      "The ElectionCounters records copy their maps, and order the entries by enum constant")
   void counters() {
     Map<Refusal, Long> refused = new HashMap<>(Map.of(Refusal.IMPLAUSIBLE, 1L));
     refused.put(Refusal.NO_MEMBER, 2L);
@@ -117,8 +120,8 @@ class ValuesTest {
 
   @Test
   @DisplayName(
-      "A deserialized exception keeps its message, and its accessors return empty values instead"
-          + " of null")
+      "A deserialized NotLeaderException or ConfigurationException keeps its message, and returns"
+          + " empty values instead of null")
   void exceptionsSurviveSerialization() throws Exception {
     NotLeaderException refusal =
         new NotLeaderException("ask 'b'", Optional.of(new Leader("b", "place-2", 4)));

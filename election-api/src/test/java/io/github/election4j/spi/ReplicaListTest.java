@@ -29,7 +29,9 @@ class ReplicaListTest {
   }
 
   @Test
-  @DisplayName("A replica list with several entries or a literal address is fixed, and never stale")
+  @DisplayName(
+      "A replica list with several entries or a literal IP address is treated as fixed, and has a"
+          + " staleness of zero")
   void fixed() {
     ReplicaList list = ReplicaList.parse("b:1, a:1");
 
@@ -44,8 +46,8 @@ class ReplicaListTest {
 
   @Test
   @DisplayName(
-      "A replica list of one DNS name contains all addresses of the name, and its staleness allows"
-          + " for DNS caches")
+      "A replica list that is a single DNS name contains all addresses of that name, and may be 70"
+          + " s out of date because of DNS caches")
   void name() {
     ReplicaList list = ReplicaList.parse("localhost:7400");
 
@@ -55,7 +57,7 @@ class ReplicaListTest {
   }
 
   @Test
-  @DisplayName("A replica list from a supplier contains each address once")
+  @DisplayName("A replica list that is created from a supplier omits duplicate addresses")
   void supplier() {
     assertEquals(
         List.of("a:1", "b:1"), addresses(ReplicaList.of(() -> List.of("b:1", "a:1", "b:1"))));
@@ -63,7 +65,9 @@ class ReplicaListTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a:1,,b:1", "a:1,", "a:1 # b:1", "a=host:1", "a:1,A:1"})
-  @DisplayName("ReplicaList.parse refuses empty entries, repeated entries and entries with an id")
+  @DisplayName(
+      "ReplicaList.parse() refuses empty entries, duplicate entries and entries that include a"
+          + " member id")
   void refuses(String text) {
     assertThrows(IllegalArgumentException.class, () -> ReplicaList.parse(text));
   }
@@ -75,7 +79,8 @@ class ReplicaListTest {
         "a-very-long-host-name.in-a-very-long-namespace.svc.cluster.example:7400"
       })
   @DisplayName(
-      "ReplicaList.memberAt gives an IPv6 address or a long host name a valid and distinct id")
+      "ReplicaList.memberAt() derives a valid and unique member id from an IPv6 address or a long"
+          + " host name")
   void ids(String address) {
     String id = ReplicaList.memberAt(address).id();
 
@@ -86,7 +91,8 @@ class ReplicaListTest {
   @ParameterizedTest
   @ValueSource(strings = {"localhost", "LocalHost", "localhost.", "localhost.localdomain"})
   @DisplayName(
-      "A replica list of localhost is never stale, unlike a list of a subdomain of localhost")
+      "The replica list 'localhost' has a staleness of zero, whereas a subdomain of localhost is"
+          + " treated as an ordinary DNS name")
   void localhost(String name) {
     ReplicaList list = ReplicaList.parse(name + ":1");
 
@@ -109,8 +115,8 @@ class ReplicaListTest {
 
   @Test
   @DisplayName(
-      "The ids of a fixed replica list keep the spelling of its addresses, as previews 4 to 6"
-          + " expect")
+      "The member ids of a fixed replica list are derived from the addresses as written, for"
+          + " compatibility with previews 4 to 6")
   void releasedIds() {
     assertEquals(
         List.of("1-:17501-5cf2d03d", "app3.:1"),
@@ -135,8 +141,8 @@ class ReplicaListTest {
     "app3.example, app3.example"
   })
   @DisplayName(
-      "ReplicaList.spell finds the only entry of a fixed list that matches another spelling or a"
-          + " host without a port")
+      "ReplicaList.spell() maps another spelling of an address, or a host without a port, to the"
+          + " only matching entry of a fixed list")
   void spellings(String given, String listed) {
     assertEquals(
         listed,

@@ -39,8 +39,8 @@ class ServedHandlerTest {
 
   @Test
   @DisplayName(
-      "ServedHandler passes requests to the handler between serve and close, and refuses them"
-          + " before and after")
+      "ServedHandler passes requests to the handler only between the calls of serve() and close(),"
+          + " and refuses them otherwise")
   void fromServeToClose() throws Exception {
     assertRefused("this member is still starting");
     served.serve((request, origin) -> REPLY);
@@ -67,7 +67,8 @@ class ServedHandlerTest {
   }
 
   @Test
-  @DisplayName("ServedHandler handles 1,000 requests at a time, and refuses further requests")
+  @DisplayName(
+      "ServedHandler handles up to 1,000 concurrent requests, and refuses further requests")
   void bounded() throws Exception {
     CountDownLatch begun = new CountDownLatch(1_000);
     CountDownLatch gate = new CountDownLatch(1);
@@ -90,7 +91,9 @@ class ServedHandlerTest {
   }
 
   @Test
-  @DisplayName("ServedHandler.close waits for a running handler, unless that handler is the caller")
+  @DisplayName(
+      "ServedHandler.close() waits for a running handler to return, unless the handler itself has"
+          + " called close()")
   void closeWaits() throws Exception {
     CountDownLatch closed = new CountDownLatch(1);
     AtomicBoolean ended = new AtomicBoolean();
@@ -111,7 +114,8 @@ class ServedHandlerTest {
 
   @Test
   @DisplayName(
-      "ServedHandler passes a failure of the transport to the handler, if a handler is set")
+      "ServedHandler.failed() forwards a transport failure to the handler, and does nothing if no"
+          + " handler is set")
   void failed() {
     assertDoesNotThrow(() -> served.failed("nobody is told"));
     List<String> reasons = new ArrayList<>();

@@ -13,19 +13,21 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Turn")
+@DisplayName("The deferral of actions by Turn.take() and Turn.atEnd()")
 class TurnTest {
 
   private static final int TURNS = 1_000;
 
   private final List<String> done = new ArrayList<>();
 
-  // The tests reuse one object, because a turn runs equal actions only once.
+  // The tests reuse one object, because Turn.atEnd() only merges actions that are equal.
   @SuppressWarnings("UnnecessaryLambda")
   private final Runnable last = () -> done.add("last");
 
   @Test
-  @DisplayName("A turn runs an action once at its end, even if a nested turn adds the action again")
+  @DisplayName(
+      "An action that is passed to Turn.atEnd() runs once when the outer Turn.take() ends, even if"
+          + " a nested call adds it again")
   void atEnd() {
     int single = 0;
     long begun = System.nanoTime();
@@ -39,7 +41,8 @@ class TurnTest {
           });
       single += done.equals(List.of("work", "last")) ? 1 : 0;
     }
-    // A turn that exceeds MAX_NANOS, as on a cold or busy machine, also runs the action early.
+    // If Turn.take() runs for longer than MAX_NANOS, as on a cold or busy machine, the action also
+    // runs early.
     long longTurns = (System.nanoTime() - begun) / Turn.MAX_NANOS;
     assertTrue(
         single >= TURNS - longTurns, "%d single ends, %d long turns".formatted(single, longTurns));
@@ -47,8 +50,8 @@ class TurnTest {
 
   @Test
   @DisplayName(
-      "Turn.atEnd runs its action even if the turn's work throws, and runs it immediately outside"
-          + " a turn")
+      "An action that is passed to Turn.atEnd() runs even if Turn.take() throws, and runs"
+          + " immediately outside Turn.take()")
   void failed() {
     assertThrows(
         IllegalStateException.class,
@@ -63,7 +66,8 @@ class TurnTest {
   }
 
   @Test
-  @DisplayName("A turn that lasts over 5 ms also runs its pending actions before its end")
+  @DisplayName(
+      "If Turn.take() has been running for over 5 ms, Turn.atEnd() runs the pending actions early")
   void longTurn() {
     Turn.take(
         () -> {

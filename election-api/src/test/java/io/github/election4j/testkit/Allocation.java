@@ -39,8 +39,8 @@ public final class Allocation {
   }
 
   /**
-   * The bytes that the calling thread has allocated since its start. The call itself allocates
-   * nothing.
+   * Returns the number of bytes that the calling thread has allocated since its start. The call
+   * itself allocates nothing.
    */
   public static long soFar() {
     try {

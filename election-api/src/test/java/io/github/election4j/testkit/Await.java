@@ -14,12 +14,18 @@ import java.util.function.Supplier;
 /** Polls for a condition that other threads or processes make true without sending a signal. */
 public final class Await {
 
-  /** Long enough that only a broken program reaches it, even on a busy machine. */
+  /**
+   * The timeout of {@link #until}. It is so long that only a broken program reaches it, even on a
+   * busy machine.
+   */
   public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final long POLL_NANOS = 1_000_000;
 
-  /** A long wait polls less often, to leave the processors to the code under test. */
+  /**
+   * The maximum polling interval. The interval grows during a long wait, to leave the processors to
+   * the code under test.
+   */
   private static final long MAX_POLL_NANOS = 5_000_000;
 
   private Await() {}

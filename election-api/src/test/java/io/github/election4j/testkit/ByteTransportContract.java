@@ -69,7 +69,7 @@ public abstract class ByteTransportContract {
   protected abstract ByteTransport newTransport() throws Exception;
 
   /**
-   * Returns an address that nobody serves.
+   * Returns an address that is not in use.
    *
    * @return the address, in the form that the transport expects
    */
@@ -144,8 +144,8 @@ public abstract class ByteTransportContract {
 
   @Test
   @DisplayName(
-      "A ByteTransport has a lower-case name, and all its instances have the same name and message"
-          + " limit")
+      "A ByteTransport has a lower-case name, and all its instances report the same name and"
+          + " maximum message size")
   void declarations() throws Exception {
     ByteTransport transport = newTransport();
 
@@ -158,8 +158,8 @@ public abstract class ByteTransportContract {
 
   @Test
   @DisplayName(
-      "Requests and replies up to the declared limit arrive unchanged, even if the caller serves"
-          + " no address")
+      "A ByteTransport delivers requests and replies up to its maximum message size unchanged,"
+          + " even if the caller is not serving an address")
   void bytesArriveUnchanged() throws Exception {
     String address = serve(REVERSE);
     ByteTransport caller = newTransport();
@@ -175,7 +175,9 @@ public abstract class ByteTransportContract {
   }
 
   @Test
-  @DisplayName("A handler that blocks delays no other request, and each call gets its own reply")
+  @DisplayName(
+      "A ByteTransport handles requests concurrently, so a blocked handler does not delay other"
+          + " requests")
   void requestsAreConcurrent() throws Exception {
     int calls = 32;
     Set<Byte> arrived = ConcurrentHashMap.newKeySet();
@@ -206,8 +208,8 @@ public abstract class ByteTransportContract {
 
   @Test
   @DisplayName(
-      "A call to a receiver that is absent or does not answer ends without a reply, instead of"
-          + " hanging")
+      "A ByteTransport call fails instead of hanging if the receiver does not exist or does not"
+          + " reply")
   void callEndsAtItsTimeout() throws Exception {
     ByteTransport caller = newTransport();
 
@@ -216,7 +218,7 @@ public abstract class ByteTransportContract {
   }
 
   @Test
-  @DisplayName("Interrupting one call does not break the later calls")
+  @DisplayName("Interrupting a ByteTransport call does not affect later calls")
   void interruptAffectsOneCall() throws Exception {
     CountDownLatch arrived = new CountDownLatch(1);
     String address =
@@ -237,8 +239,8 @@ public abstract class ByteTransportContract {
 
   @Test
   @DisplayName(
-      "After a served address is closed, its handler gets no requests, and a new process can serve"
-          + " the address")
+      "After a ByteTransport stops serving an address, the old handler no longer receives"
+          + " requests, and the address can be served again")
   void closeFreesTheAddress() throws Exception {
     String address = freshAddress();
     ByteTransport caller = newTransport();
@@ -255,7 +257,8 @@ public abstract class ByteTransportContract {
   }
 
   @Test
-  @DisplayName("A second process cannot serve an address that is already being served")
+  @DisplayName(
+      "A ByteTransport refuses to serve an address that another instance is already serving")
   void addressIsExclusive() throws Exception {
     assumeTrue(
         hasExclusiveAddresses(),
@@ -272,7 +275,9 @@ public abstract class ByteTransportContract {
   }
 
   @Test
-  @DisplayName("Two elections share an address, and each gets the requests of its own group")
+  @DisplayName(
+      "Two elections can share a ByteTransport address, and each election receives only the"
+          + " requests for its own group")
   void electionsShareAnAddress() throws Exception {
     Member shared = Member.of("a", freshAddress());
     Map<String, TransportHarness.ScriptedHandler> handlers = new TreeMap<>();

@@ -69,8 +69,7 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
   }
 
   @Test
-  @DisplayName(
-      "A save that fails because the vote store is closed leaves the previous record unchanged")
+  @DisplayName("A failed save() on a closed vote store leaves the previous record unchanged")
   void failedSaveChangesNothing() throws Exception {
     VoteStore closed = open();
     closed.save(record(1, "b"));
@@ -83,7 +82,7 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
 
   @Test
   @DisplayName(
-      "A vote store with an unreadable record throws an IOException, and never returns an empty"
+      "A vote store with an unreadable record throws an IOException, instead of returning an empty"
           + " result")
   void damageIsAnError() throws Exception {
     try (VoteStore store = open()) {
@@ -103,7 +102,8 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
 
   @Test
   @DisplayName(
-      "An open vote store cannot be opened a second time, and the attempt does not affect it")
+      "A vote store that is already open cannot be opened again, and remains usable after the"
+          + " attempt")
   void openStoreIsExclusive() throws Exception {
     try (VoteStore store = open()) {
       store.save(record(1, "b"));
@@ -116,7 +116,7 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
   }
 
   @Test
-  @DisplayName("Closing a vote store allows it to be opened again, and keeps its record")
+  @DisplayName("A closed vote store can be opened again, and still contains its record")
   void closeReleases() throws Exception {
     for (int term = 1; term <= 5; term++) {
       VoteStore store = open();
@@ -134,8 +134,8 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
 
   @Test
   @DisplayName(
-      "Opening another member's vote store fails with both member ids, and leaves the store"
-          + " unchanged")
+      "Opening another member's vote store fails with an error that contains both member ids, and"
+          + " leaves the store unchanged")
   void foreignStoreIsRefused() throws Exception {
     try (VoteStore store = open()) {
       store.save(record(1, "b"));
@@ -150,8 +150,8 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
 
   @Test
   @DisplayName(
-      "Opening a vote store for another group either fails with both group names or gives a"
-          + " separate record")
+      "Opening a vote store for another group either fails with an error that contains both group"
+          + " names, or yields a separate record")
   void groupsAreSeparate() throws Exception {
     try (VoteStore store = open()) {
       store.save(record(1, "b"));

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
  *
  * <p>Until a port is bound, any process could take it. The ports therefore lie below the range that
  * the operating system uses for outgoing connections and for port 0. Each JVM also reserves its own
- * block of ports, and returns them in turn.
+ * block of ports, and cycles through that block.
  */
 public final class FreePorts {
 
-  /** The lowest port of all blocks. The command {@code election demo} takes only lower ports. */
+  /** The lowest port of all blocks. The command {@code election demo} uses only lower ports. */
   public static final int MIN_PORT = 16_000;
 
   private static final int BLOCK_SIZE = 1_000;
@@ -60,7 +60,10 @@ public final class FreePorts {
     return "127.0.0.1:" + next();
   }
 
-  /** Starts at a block that depends on the process, so that consecutive JVMs use other ports. */
+  /**
+   * Reserves a block of ports. The search starts at a block that depends on the process id, so that
+   * consecutive JVMs use different ports.
+   */
   private static ServerSocket reserveBlock() {
     long first = ProcessHandle.current().pid();
     for (long block = first; block < first + BLOCKS; block++) {

@@ -34,8 +34,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link NonBlockingTransport}, which includes {@link TransportContract}: a test
- * for each sentence of its documentation and of {@link RequestHandler#receive}.
+ * The contract of {@link NonBlockingTransport}, which includes {@link TransportContract}. This
+ * class has a test for each statement in the Javadoc of {@code NonBlockingTransport} and of {@link
+ * RequestHandler#receive}.
  */
 public abstract class NonBlockingTransportContract extends TransportContract {
 
@@ -103,10 +104,12 @@ public abstract class NonBlockingTransportContract extends TransportContract {
     return member;
   }
 
-  // Sending.
+  // Tests of sending requests.
 
   @Test
-  @DisplayName("A request passed to send arrives unchanged, and its reply is delivered once")
+  @DisplayName(
+      "A request that is passed to NonBlockingTransport.send() arrives unchanged, and its reply is"
+          + " delivered exactly once")
   void replyIsToldOnce() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -118,7 +121,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   @Test
-  @DisplayName("A transport can send a request before serve is called")
+  @DisplayName("A transport can send a request before serve() is called")
   void sendBeforeServe() throws Exception {
     Peer answerer = serve("a");
     Transport notServing = open(new TransportContext(GROUP, Member.of("b", freshAddress()), 1));
@@ -128,7 +131,9 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   @Test
-  @DisplayName("send returns even if the peer does not answer or does not exist")
+  @DisplayName(
+      "NonBlockingTransport.send() returns without blocking even if the peer does not reply or"
+          + " does not exist")
   void sendDoesNotBlock() throws Exception {
     CountDownLatch gate = gate(1);
     Peer silent = serve("a", request -> grantedAfter(gate, request));
@@ -150,7 +155,9 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   @Test
-  @DisplayName("A request without an answer fails after its timeout, and only once")
+  @DisplayName(
+      "NonBlockingTransport.send() reports exactly one failure if no reply arrives within the"
+          + " timeout")
   void sendIsBoundedByItsTimeout() throws Exception {
     CountDownLatch gate = gate(1);
     Peer slow =
@@ -164,7 +171,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   @Test
-  @DisplayName("A transport's send method refuses a timeout that is not positive")
+  @DisplayName("NonBlockingTransport.send() refuses a timeout that is not positive")
   void timeoutMustBePositive() throws Exception {
     Peer caller = serve("a");
     NonBlockingTransport transport = nonBlocking(caller.transport());
@@ -177,8 +184,8 @@ public abstract class NonBlockingTransportContract extends TransportContract {
 
   @Test
   @DisplayName(
-      "An interrupted thread can send a request, keeps its interrupt status, and affects no other"
-          + " request")
+      "An interrupted thread can call NonBlockingTransport.send() without losing its interrupt"
+          + " status or affecting other requests")
   void sendWhileInterrupted() throws Exception {
     CountDownLatch gate = gate(1);
     Peer answerer =
@@ -207,8 +214,8 @@ public abstract class NonBlockingTransportContract extends TransportContract {
 
   @Test
   @DisplayName(
-      "A ReplyReceiver may send a request and close the transport, because the transport holds no"
-          + " lock")
+      "A ReplyReceiver may send a request or close the transport, because the transport does not"
+          + " hold a lock during the callback")
   void receiverMaySendAndClose() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -249,7 +256,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   @Test
-  @DisplayName("A ReplyReceiver that throws affects no other request")
+  @DisplayName("A ReplyReceiver that throws does not affect other requests")
   void brokenReceiver() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -291,11 +298,12 @@ public abstract class NonBlockingTransportContract extends TransportContract {
     assertEquals(16, silent.handler().begun.get());
   }
 
-  // Receiving.
+  // Tests of receiving requests.
 
   @Test
   @DisplayName(
-      "A handler may answer a request later and from any thread, and only its first answer is sent")
+      "A request handler may answer a request later and from any thread, and only its first answer"
+          + " is sent")
   void answerIsGivenOnce() throws Exception {
     Peer caller = serve("a");
     nonBlocking(caller.transport());
@@ -318,7 +326,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   @Test
-  @DisplayName("If a handler's receive method refuses a request or throws, only that request fails")
+  @DisplayName("If RequestHandler.receive() refuses a request or throws, only that request fails")
   void refusedByReceive() throws Exception {
     Peer caller = serve("a");
     nonBlocking(caller.transport());
@@ -359,7 +367,8 @@ public abstract class NonBlockingTransportContract extends TransportContract {
     Member member = Member.of("kept", freshAddress());
     Transport answerer = open(new TransportContext(GROUP, member, 1));
     answerer.serve(kept);
-    // The next call has a shorter timeout, so it needs an existing connection.
+    // This first request opens the connection, because the shorter timeout of the next request may
+    // be too short for connecting.
     Told first = send(caller, member, heartbeat(0), LONG);
     kept.next().reply(granted(heartbeat(0)));
     assertEquals(0, first.awaitRound());

@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Counts the platform threads of many elections. No other test may run meanwhile. */
+/** Counts the platform threads that many elections use. No other test may run at the same time. */
 public final class ThreadGrowth {
 
   public static final int ELECTIONS = 1_000;
@@ -24,7 +24,8 @@ public final class ThreadGrowth {
   private static final int MAX_AT_REST = 10;
 
   /**
-   * Far above the usual peak, because more threads are started while others wait for a processor.
+   * The limit for the number of added threads during the start. It is far above the usual peak,
+   * because more threads are started while others wait for a processor.
    */
   private static final int MAX_AT_PEAK = ELECTIONS / 4;
 

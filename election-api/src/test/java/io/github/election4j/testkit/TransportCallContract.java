@@ -32,16 +32,16 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The part of {@link TransportContract} about {@link Transport#call} and the handler of requests: a
- * test for each sentence of their documentation. Extend {@link TransportContract}, which includes
+ * The part of {@link TransportContract} that covers {@link Transport#call} and the request handler,
+ * with a test for each statement in their Javadoc. Extend {@link TransportContract}, which includes
  * these tests.
  */
 public abstract class TransportCallContract extends TransportCloseContract {
 
-  // Calls.
+  // Tests of single calls.
 
   @Test
-  @DisplayName("A request and its reply arrive unchanged")
+  @DisplayName("A transport delivers a request and its reply unchanged")
   void requestAndReplyArriveUnchanged() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -52,7 +52,8 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("A handler receives the origin and the sender of each request")
+  @DisplayName(
+      "A transport passes the caller's address and identity to the handler with each request")
   void originIsGiven() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -64,7 +65,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("A transport can call a peer before serve is called")
+  @DisplayName("A transport can call a peer before serve() is called")
   void callBeforeServe() throws Exception {
     Peer answerer = serve("a");
     Transport notServing = open(new TransportContext(GROUP, Member.of("b", freshAddress()), 1));
@@ -73,7 +74,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("A transport can also be called from a platform thread")
+  @DisplayName("Transport.call() works on a platform thread as well as on a virtual thread")
   void callFromAPlatformThread() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -82,8 +83,8 @@ public abstract class TransportCallContract extends TransportCloseContract {
 
   @Test
   @DisplayName(
-      "A call without an answer ends with an IOException after its timeout, even if the handler"
-          + " still runs")
+      "Transport.call() throws an IOException if no reply arrives within the timeout, even if the"
+          + " peer's handler is still running")
   void callIsBoundedByItsTimeOut() throws Exception {
     CountDownLatch gate = gate(1);
     Peer silent = serve("a", request -> grantedAfter(gate, request));
@@ -107,7 +108,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("A call to an unreachable peer ends with an IOException")
+  @DisplayName("Transport.call() throws an IOException if the peer is unreachable")
   void unreachablePeer() throws Exception {
     Peer caller = serve("a");
     Member nobody = Member.of("nobody", freshAddress());
@@ -115,7 +116,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("A peer can be called as soon as it has started")
+  @DisplayName("A transport can call a previously unreachable peer once the peer has started")
   void peerThatComesLater() throws Exception {
     Peer caller = serve("a");
     Member late = Member.of("late", freshAddress());
@@ -126,7 +127,8 @@ public abstract class TransportCallContract extends TransportCloseContract {
 
   @Test
   @DisplayName(
-      "A call goes to the member's address as given in the call, not to its previous address")
+      "When a member has moved, a transport calls the new address that is passed to call(), not"
+          + " the previous address")
   void addressIsTakenFromTheCall() throws Exception {
     Peer caller = serve("a");
     Peer before = serve("b");
@@ -140,8 +142,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName(
-      "A request of another group is refused: the call fails and the handler is not called")
+  @DisplayName("A transport refuses a request from another group without invoking the handler")
   void otherGroupIsRefused() throws Exception {
     Peer answerer = serve("a");
     Peer stranger =
@@ -152,12 +153,11 @@ public abstract class TransportCallContract extends TransportCloseContract {
     assertEquals(0, answerer.handler().begun.get());
   }
 
-  // Many calls.
+  // Tests of concurrent calls.
 
   @Test
   @DisplayName(
-      "The handler is called from several threads at the same time, and many calls can wait"
-          + " together")
+      "A transport supports many pending calls, and invokes the handler concurrently for them")
   void manyCallsInParallel() throws Exception {
     int calls = 64;
     CountDownLatch all = gate(calls);
@@ -179,7 +179,8 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("Replies may arrive out of order, and each call still gets its own reply")
+  @DisplayName(
+      "A transport matches each reply to its call, even if the replies arrive out of order")
   void repliesOutOfOrder() throws Exception {
     CountDownLatch second = gate(1);
     Peer answerer =
@@ -211,8 +212,8 @@ public abstract class TransportCallContract extends TransportCloseContract {
 
   @Test
   @DisplayName(
-      "A handler may call a peer, even the sender of the request, because the transport holds no"
-          + " lock")
+      "A request handler may call a peer, even the sender, because the transport does not hold a"
+          + " lock while the handler runs")
   void handlerMayCall() throws Exception {
     AtomicReference<Peer> first = new AtomicReference<>();
     AtomicReference<Peer> second = new AtomicReference<>();
@@ -235,7 +236,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("The largest messages of the transport arrive unchanged, several at a time")
+  @DisplayName("A transport delivers several concurrent messages of the maximum size unchanged")
   void largestMessages() throws Exception {
     Configuration largest = largestConfiguration();
     Peer answerer = serve("a", request -> granted(request, largest));
@@ -251,7 +252,9 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("A request above the limit of the transport fails long before its timeout")
+  @DisplayName(
+      "A request that exceeds the transport's maximum message size fails without waiting for the"
+          + " timeout")
   void requestThatIsTooLarge() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -265,12 +268,12 @@ public abstract class TransportCallContract extends TransportCloseContract {
     assertEquals(2, round(callUntilAnswered(caller, answerer.member(), heartbeat(2))));
   }
 
-  // A handler that gives no reply.
+  // Tests of handlers that refuse a request or fail.
 
   @Test
   @DisplayName(
-      "If the handler refuses a request, the caller gets an IOException, and the next request is"
-          + " answered")
+      "If a handler refuses a request, Transport.call() throws an IOException, and the next call"
+          + " succeeds")
   void refusedRequest() throws Exception {
     Peer answerer =
         serve(
@@ -287,7 +290,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
   }
 
   @Test
-  @DisplayName("If a handler throws or returns null, only the current call fails")
+  @DisplayName("If a request handler throws or returns null, only the current call fails")
   void brokenHandler() throws Exception {
     Peer answerer =
         serve(
@@ -308,12 +311,12 @@ public abstract class TransportCallContract extends TransportCloseContract {
     assertEquals(4, round(callUntilAnswered(caller, answerer.member(), heartbeat(4))));
   }
 
-  // Interrupts.
+  // Tests of interrupts.
 
   @Test
   @DisplayName(
-      "A call by a thread that is already interrupted throws InterruptedException and clears the"
-          + " interrupt")
+      "Transport.call() on an already interrupted thread throws InterruptedException and clears"
+          + " the interrupt status")
   void interruptBeforeTheCall() throws Exception {
     Peer answerer = serve("a");
     Peer caller = serve("b");
@@ -331,7 +334,8 @@ public abstract class TransportCallContract extends TransportCloseContract {
 
   @Test
   @DisplayName(
-      "An interrupt ends a waiting call with InterruptedException, and affects no other call")
+      "Interrupting a thread that waits in Transport.call() causes an InterruptedException, and"
+          + " does not affect other calls")
   void interruptDuringTheCall() throws Exception {
     CountDownLatch gate = gate(1);
     Peer answerer = serve("a", request -> grantedAfter(gate, request));

@@ -26,14 +26,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The part of {@link TransportContract} about {@link Transport#close()}: a test for each sentence
- * of its documentation. Extend {@link TransportContract}, which includes these tests.
+ * The part of {@link TransportContract} that covers {@link Transport#close()}, with a test for each
+ * statement in that method's Javadoc. Extend {@link TransportContract}, which includes these tests.
  */
 public abstract class TransportCloseContract extends TransportHarness {
 
   @Test
   @DisplayName(
-      "Closing a transport ends every pending call with an IOException, long before the timeout")
+      "Closing a transport fails every pending call with an IOException, without waiting for the"
+          + " timeout")
   void closeEndsPendingCalls() throws Exception {
     CountDownLatch gate = gate(1);
     Peer silent = serve("a", request -> grantedAfter(gate, request));
@@ -77,7 +78,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("A transport's address is free again when close returns")
+  @DisplayName("A transport's address can be reused as soon as close() returns")
   void addressIsFreeAfterClose() throws Exception {
     Peer caller = serve("a");
     Peer first = serve("b");
@@ -93,7 +94,9 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("The handler is not called after close has returned, however many calls are pending")
+  @DisplayName(
+      "A transport does not invoke its handler after close() has returned, even if peers keep"
+          + " calling")
   void handlerIsNotCalledAfterClose() throws Exception {
     Peer caller = serve("a");
     Peer closing = serve("b");
@@ -117,8 +120,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName(
-      "A peer that closes its transport does not leave its callers waiting beyond their timeout")
+  @DisplayName("If a peer closes its transport during a call, the call fails instead of hanging")
   void closeOfThePeer() throws Exception {
     CountDownLatch gate = gate(1);
     Peer closing = serve("a", request -> grantedAfter(gate, request));
@@ -130,7 +132,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("Closing a transport returns in time even if a handler never returns")
+  @DisplayName("Transport.close() returns even if a request handler blocks forever")
   void closeIsBounded() throws Exception {
     CountDownLatch gate = gate(1);
     Peer stuck = serve("a", request -> grantedAfter(gate, request));
@@ -156,7 +158,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("A transport that has never served can be closed, which frees its address")
+  @DisplayName("A transport can be closed before serve() is called, and then releases its address")
   void closeWithoutServe() throws Exception {
     TransportContext context = new TransportContext(GROUP, Member.of("a", freshAddress()), 1);
     open(context).close();
@@ -164,7 +166,8 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("A handler may close its own transport, and close does not wait for that handler")
+  @DisplayName(
+      "A request handler may close its own transport, and close() does not wait for that handler")
   void closeFromAHandler() throws Exception {
     AtomicReference<Transport> own = new AtomicReference<>();
     CountDownLatch closed = gate(1);
@@ -206,7 +209,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("Calling peersChanged on a closed transport neither throws nor starts a thread")
+  @DisplayName("Calling peersChanged() on a closed transport neither throws nor starts a thread")
   void peersChangedAfterClose() throws Exception {
     Peer peer = serve("a");
     Member other = Member.of("b", freshAddress());
@@ -260,7 +263,8 @@ public abstract class TransportCloseContract extends TransportHarness {
       try {
         from.transport().call(to, heartbeat(round), Duration.ofMillis(200));
       } catch (IOException closed) {
-        // With one processor, a virtual thread that spins keeps the closing thread from running.
+        // Pause briefly, because on a single processor a spinning virtual thread would starve the
+        // thread that closes the transport.
         LockSupport.parkNanos(100_000);
       }
     }

@@ -71,7 +71,7 @@ public abstract class TransportContract extends TransportEnvelopeContract {
     assertEquals(sends, this instanceof NonBlockingTransportContract);
   }
 
-  // The provider.
+  // Tests of the provider.
 
   @Test
   @DisplayName("A transport's name is short, in lower case and always the same")
@@ -85,8 +85,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "addressFault accepts a valid address, and describes the expected form for a malformed"
-          + " address")
+      "TransportProvider.addressFault() accepts a valid address, and describes the expected format"
+          + " for a malformed address")
   void addressFaultJudgesTheForm() {
     assertEquals(Optional.empty(), provider().addressFault(freshAddress()));
     String rule = provider().addressFault(malformedAddress()).orElseThrow();
@@ -94,14 +94,16 @@ public abstract class TransportContract extends TransportEnvelopeContract {
   }
 
   @Test
-  @DisplayName("addressFault accepts an address that is in use")
+  @DisplayName(
+      "TransportProvider.addressFault() checks only the format, so it accepts an address that is"
+          + " in use")
   void addressFaultDoesNotLookAtTheNetwork() throws Exception {
     Peer taken = serve("a");
     assertEquals(Optional.empty(), provider().addressFault(taken.member().address()));
   }
 
   @Test
-  @DisplayName("Each call of TransportProvider.open returns a new transport")
+  @DisplayName("Each call of TransportProvider.open() returns a new transport")
   void openGivesANewTransport() throws Exception {
     assertNotSame(serve("a").transport(), serve("b").transport());
   }
@@ -121,10 +123,10 @@ public abstract class TransportContract extends TransportEnvelopeContract {
     assertEquals(5, round(callUntilAnswered(caller, first.member(), heartbeat(5))));
   }
 
-  // Serving.
+  // Tests of serve().
 
   @Test
-  @DisplayName("A transport answers requests only after serve has been called")
+  @DisplayName("A transport answers requests only after serve() has been called")
   void requestsAreServedFromServeOn() throws Exception {
     Member late = Member.of("late", freshAddress());
     Transport transport = open(new TransportContext(GROUP, late, 1));
@@ -136,7 +138,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "A second call of serve throws IllegalStateException, and the first handler stays in use")
+      "A second call of Transport.serve() throws IllegalStateException, and the first handler"
+          + " stays in use")
   void serveTwiceIsRefused() throws Exception {
     Peer peer = serve("a");
     Peer caller = serve("b");
@@ -148,7 +151,7 @@ public abstract class TransportContract extends TransportEnvelopeContract {
   }
 
   @Test
-  @DisplayName("Calling serve on a closed transport throws IllegalStateException")
+  @DisplayName("Calling serve() on a closed transport throws IllegalStateException")
   void serveAfterCloseIsRefused() throws Exception {
     Transport transport = open(new TransportContext(GROUP, Member.of("a", freshAddress()), 1));
     transport.close();
@@ -157,12 +160,11 @@ public abstract class TransportContract extends TransportEnvelopeContract {
         () -> transport.serve(new ScriptedHandler(TransportHarness::granted)));
   }
 
-  // Changes of peers.
+  // Tests of peersChanged().
 
   @Test
   @DisplayName(
-      "A transport can call any member, whether or not the member is in the list given to"
-          + " peersChanged")
+      "A transport can call any member, even a member that was not passed to peersChanged()")
   void peersChangedLimitsNoCall() throws Exception {
     Peer caller = serve("a");
     Peer named = serve("b");
@@ -176,19 +178,19 @@ public abstract class TransportContract extends TransportEnvelopeContract {
   }
 
   @Test
-  @DisplayName("peersChanged does not throw if peers are unreachable")
+  @DisplayName("Transport.peersChanged() does not throw if peers are unreachable")
   void peersChangedWithAbsentPeers() throws Exception {
     Peer caller = serve("a");
     List<Member> absent = List.of(Member.of("x", freshAddress()), Member.of("y", freshAddress()));
     assertDoesNotThrow(() -> caller.transport().peersChanged(absent));
   }
 
-  // Restarts and evidence.
+  // Tests of restarts and failure detection.
 
   @Test
   @DisplayName(
-      "A peer that restarts with a new incarnation can be called again, and its old process gets"
-          + " no more requests")
+      "A transport can call a peer again after the peer has restarted at the same address, and the"
+          + " old handler is no longer invoked")
   void restartOnTheSameAddress() throws Exception {
     Peer caller = serve("a");
     Peer before = serve("b");
@@ -202,8 +204,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "A closed peer is reported as suspected if, and only if, the transport declares"
-          + " CONNECTION_ENDED")
+      "When a peer closes its connection, a transport that supports CONNECTION_ENDED invokes"
+          + " suspect() with that value")
   void endedConnectionIsEvidence() throws Exception {
     Peer watcher = serve("a");
     Peer dying = serve("b");
@@ -215,8 +217,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "A peer that refuses connections is reported as suspected if, and only if, the transport"
-          + " declares CONNECT_REFUSED")
+      "When a peer refuses a connection, a transport that supports CONNECT_REFUSED invokes"
+          + " suspect() with that value")
   void refusedConnectIsEvidence() throws Exception {
     Peer watcher = serve("a");
     Member nobody = Member.of("b", freshAddress());
@@ -228,8 +230,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "A transport that declares CONNECT_REFUSED calls refused with the peer's known incarnation"
-          + " before it reports the evidence")
+      "When a known peer refuses connections, a transport that supports CONNECT_REFUSED invokes"
+          + " refused() with the peer's incarnation number")
   void refusalNamesTheStart() throws Exception {
     Peer watcher = serve("a");
     Peer dying =
@@ -250,8 +252,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "A restarted peer is reported as suspected if, and only if, the transport declares"
-          + " NEW_INCARNATION")
+      "When a peer has restarted, a transport that supports NEW_INCARNATION invokes suspect() with"
+          + " that value")
   void newIncarnationIsEvidence() throws Exception {
     Peer watcher = serve("a");
     Peer before = serve("b");
@@ -263,7 +265,7 @@ public abstract class TransportContract extends TransportEnvelopeContract {
   }
 
   @Test
-  @DisplayName("A transport does not report a peer that answers as suspected")
+  @DisplayName("A transport does not invoke suspect() for a peer that replies normally")
   void noEvidenceAgainstAHealthyPeer() throws Exception {
     Peer a = serve("a");
     Peer b = serve("b");

@@ -33,12 +33,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The part of {@link TransportContract} about {@link EnvelopeTransport}. A transport that does not
- * implement that interface fails one test, unless {@link #carriesEnvelopes} returns false. Extend
- * {@link TransportContract}, which includes these tests.
+ * The part of {@link TransportContract} that covers {@link EnvelopeTransport}. A transport that
+ * does not implement that interface fails one test, unless {@link #carriesEnvelopes} returns false.
+ * Extend {@link TransportContract}, which includes these tests.
  */
 public abstract class TransportEnvelopeContract extends TransportRepetitionContract {
-  /** One call of {@link RequestHandler#exchange}, which the test answers. */
+  /**
+   * The arguments of one call of {@link RequestHandler#exchange}, and the future with which the
+   * test replies.
+   */
   private record Arrival(
       Envelope request, RequestHandler.Origin origin, CompletableFuture<Envelope> reply) {}
 
@@ -70,7 +73,8 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
 
   @Test
   @DisplayName(
-      "A transport carries envelopes and declares its message limit, as scheduled jobs require")
+      "A transport implements EnvelopeTransport and declares its maximum message size, because"
+          + " scheduled jobs require both")
   void hasWhatJobsNeed() throws Exception {
     Transport transport = serve("caller").transport();
 
@@ -100,7 +104,10 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
     return (EnvelopeTransport) transport;
   }
 
-  /** Reports the cause if the exchange fails before its envelope has arrived. */
+  /**
+   * Waits until the envelope reaches the handler. If the exchange ends before then, the test fails
+   * with the outcome of the exchange.
+   */
   private Arrival arrivalOf(Future<Envelope> reply) throws Exception {
     Await.until("the envelope has arrived or failed", () -> !arrivals.isEmpty() || reply.isDone());
     if (arrivals.isEmpty()) {
@@ -116,8 +123,9 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
   }
 
   /**
-   * Asserts a failure other than {@code UnsupportedOperationException}. That exception means that
-   * the peer has no envelopes, and a leader does not wait for such a peer.
+   * Asserts that the exchange fails with an exception other than {@code
+   * UnsupportedOperationException}. That exception means that the peer does not support envelopes,
+   * and a leader does not wait for such a peer.
    */
   private static void assertFailsButIsSupported(Future<Envelope> reply) {
     Throwable cause = assertThrows(ExecutionException.class, () -> get(reply)).getCause();
@@ -126,7 +134,8 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
 
   @Test
   @DisplayName(
-      "An envelope up to the limit and its reply arrive unchanged, with the caller's identity")
+      "EnvelopeTransport.exchange() delivers an Envelope of any permitted size and its reply"
+          + " unchanged, and identifies the caller")
   void envelopeArrives() throws Exception {
     EnvelopeTransport caller = serveCaller();
     Member answerer = serveAnswerer();
@@ -147,7 +156,8 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
   }
 
   @Test
-  @DisplayName("An unanswered envelope delays neither a request nor another envelope")
+  @DisplayName(
+      "An Envelope that is waiting for its reply does not delay other requests or envelopes")
   void envelopeDelaysNothing() throws Exception {
     EnvelopeTransport caller = serveCaller();
     Member answerer = serveAnswerer();
@@ -165,8 +175,8 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
 
   @Test
   @DisplayName(
-      "An envelope to a handler without envelope support fails with UnsupportedOperationException,"
-          + " and requests still work")
+      "EnvelopeTransport.exchange() fails with UnsupportedOperationException if the peer's handler"
+          + " does not support envelopes")
   void envelopeIsUnsupported() throws Exception {
     EnvelopeTransport caller = serveCaller();
     Member answerer = serve("answerer").member();
@@ -181,8 +191,8 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
 
   @Test
   @DisplayName(
-      "An exchange of envelopes fails after a refusal or a timeout, for an absent member, and on a"
-          + " closed transport")
+      "EnvelopeTransport.exchange() fails if the peer refuses, does not reply in time or does not"
+          + " exist, or if the transport is closed")
   void envelopeFails() throws Exception {
     EnvelopeTransport caller = serveCaller();
     Member answerer = serveAnswerer();

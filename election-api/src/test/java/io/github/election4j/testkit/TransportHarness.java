@@ -54,8 +54,9 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 
 /**
- * The methods to implement for {@link TransportContract}, and the helpers of its tests. Closes
- * every transport that a test opened and ends every thread that it started.
+ * Declares the methods that a subclass of {@link TransportContract} must implement, and provides
+ * helpers for the tests. After each test, this class closes every transport that the test opened
+ * and stops every thread that the test started.
  */
 public abstract class TransportHarness {
 
@@ -69,12 +70,12 @@ public abstract class TransportHarness {
   protected static final Duration SHORT = Duration.ofMillis(250);
 
   /**
-   * The timeout of a call whose request must arrive, and whose failure the test then waits for. It
-   * is long enough not to expire during a stall of the machine before the request is sent.
+   * The timeout of a call whose request must arrive before the call fails. The value is long enough
+   * that the timeout does not expire if the machine stalls before the request is sent.
    */
   static final Duration OUTLASTS_STALL = Duration.ofSeconds(6);
 
-  /** The default group of members. */
+  /** The group to which the members in these tests belong by default. */
   protected static final String GROUP = "transport-contract";
 
   private final Queue<Transport> opened = new ConcurrentLinkedQueue<>();
@@ -90,7 +91,8 @@ public abstract class TransportHarness {
   protected abstract TransportProvider provider();
 
   /**
-   * A free address that no other member has. Nothing listens there until a test opens it.
+   * Returns a free address that no other member uses. Nothing listens there until a test opens a
+   * transport at that address.
    *
    * @return the address, in the form that the transport expects
    */
@@ -104,8 +106,9 @@ public abstract class TransportHarness {
   protected abstract String malformedAddress();
 
   /**
-   * Returns the kinds of evidence that the transport reports. The tests provoke each of these kinds
-   * and wait for its report. They fail if another kind is reported.
+   * Returns the kinds of {@link Evidence} for a failed peer that the transport reports. The tests
+   * provoke each of these kinds and wait until it is reported. They fail if the transport reports
+   * any other kind.
    *
    * @return any of the kinds; empty if the transport reports nothing
    */
@@ -126,8 +129,8 @@ public abstract class TransportHarness {
    * subclass configures it.
    *
    * @param memberId the id of the calling member
-   * @return what {@link RequestHandler.Origin#speaker()} must return; by default a claimed id
-   *     without proof
+   * @return what {@link RequestHandler.Origin#speaker()} must return; by default the id that the
+   *     caller claims, without authentication
    */
   protected Speaker speaker(String memberId) {
     return new Speaker.Greeted(memberId);
@@ -189,19 +192,19 @@ public abstract class TransportHarness {
   /** A member, its transport and its handler. */
   record Peer(Member member, Transport transport, ScriptedHandler handler) {}
 
-  /** A call of {@link RequestHandler#suspect}. */
+  /** The arguments of a recorded call of {@link RequestHandler#suspect}. */
   record Suspicion(String memberId, Evidence evidence) {}
 
-  /** A call of {@link RequestHandler#refused}. */
+  /** The arguments of a recorded call of {@link RequestHandler#refused}. */
   record Refusal(String memberId, long incarnation) {}
 
-  /** How a handler answers. */
+  /** Computes the reply of a {@link ScriptedHandler} to a request. */
   @FunctionalInterface
   interface Script {
     Reply to(Request request) throws RequestRefusedException;
   }
 
-  /** A handler that answers as the test defines, and records its calls. */
+  /** A handler that replies according to a {@link Script}, and records its calls. */
   static final class ScriptedHandler implements RequestHandler {
 
     final AtomicInteger begun = new AtomicInteger();
@@ -234,20 +237,20 @@ public abstract class TransportHarness {
     }
   }
 
-  /**
-   * Opens and serves a member of the default group at a free address. The member grants every
-   * heartbeat.
-   */
+  /** Starts a member of the default group at a free address. The member accepts every heartbeat. */
   final Peer serve(String id) throws IOException {
     return serve(id, TransportHarness::granted);
   }
 
-  /** Opens and serves a member of the default group at a free address. */
+  /**
+   * Starts a member of the default group at a free address. The member replies according to {@code
+   * answer}.
+   */
   final Peer serve(String id, Script answer) throws IOException {
     return serve(new TransportContext(GROUP, Member.of(id, freshAddress()), 1), answer);
   }
 
-  /** Opens and serves a member. */
+  /** Opens a transport for {@code context}, and serves requests with a {@link ScriptedHandler}. */
   final Peer serve(TransportContext context, Script answer) throws IOException {
     Transport transport = open(context);
     ScriptedHandler handler = new ScriptedHandler(answer);
@@ -262,10 +265,7 @@ public abstract class TransportHarness {
     return transport;
   }
 
-  /**
-   * Returns a latch that is counted down after the test, so that a handler that waits for it
-   * returns.
-   */
+  /** Returns a latch that is released after the test, so that no handler remains blocked on it. */
   final CountDownLatch gate(int count) {
     CountDownLatch gate = new CountDownLatch(count);
     gates.add(gate);
@@ -277,14 +277,14 @@ public abstract class TransportHarness {
     return tasks.submit(call);
   }
 
-  /** Calls from a virtual thread. */
+  /** Invokes {@link Transport#call} on a virtual thread. */
   final Future<Reply> callAsync(Peer from, Member to, Request request, Duration timeout) {
     return async(() -> from.transport().call(to, request, timeout));
   }
 
   /**
-   * Repeats a call until the request has arrived, and returns the pending call. A busy machine may
-   * need a whole short timeout to connect.
+   * Repeats a call until the request has arrived, and returns the pending call. Retries are needed
+   * because, on a busy machine, a short timeout may expire while the connection is being opened.
    */
   final Future<Reply> callThatArrives(Peer from, Peer to, Duration timeout) {
     BooleanSupplier arrived = () -> to.handler().begun.get() > 0;
@@ -319,7 +319,7 @@ public abstract class TransportHarness {
     }
   }
 
-  /** Waits for a result, for {@link #PATIENCE} at most. */
+  /** Waits for a result, and fails the test if there is none within {@link #PATIENCE}. */
   static <T> T get(Future<T> future) throws InterruptedException, ExecutionException {
     try {
       return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -329,7 +329,7 @@ public abstract class TransportHarness {
     }
   }
 
-  /** Expects that a call ends with an IOException. */
+  /** Asserts that the call fails with an {@code IOException}. */
   static void assertFailsWithIo(Future<?> call) {
     ExecutionException failed = assertThrows(ExecutionException.class, () -> get(call));
     assertInstanceOf(IOException.class, failed.getCause());
@@ -353,22 +353,25 @@ public abstract class TransportHarness {
     }
   }
 
-  /** A heartbeat, identified by its round. */
+  /**
+   * Returns a heartbeat with the given round number, by which the tests identify the request and
+   * its reply.
+   */
   static Heartbeat heartbeat(long round) {
     return new Heartbeat(header(round), 150_000_000, ConfigurationId.FIRST, Optional.empty());
   }
 
-  /** The reply that grants a heartbeat, with its round. */
+  /** Returns a reply that accepts the heartbeat and contains its round number. */
   static Reply granted(Request request) {
     return new HeartbeatReply(replyHeader(request, ReplyHeader.Hints.NONE), ConfigurationId.FIRST);
   }
 
-  /** A heartbeat that carries a configuration. */
+  /** Returns a heartbeat that contains a configuration. */
   static Heartbeat heartbeat(long round, Configuration carried) {
     return new Heartbeat(header(round), 150_000_000, carried.id(), Optional.of(carried));
   }
 
-  /** The reply that grants a heartbeat and carries a configuration. */
+  /** Returns a reply that accepts the heartbeat and contains a configuration. */
   static Reply granted(Request request, Configuration carried) {
     return new HeartbeatReply(
         replyHeader(
@@ -377,7 +380,10 @@ public abstract class TransportHarness {
         carried.id());
   }
 
-  /** A configuration whose members have the largest possible size. */
+  /**
+   * Returns a configuration of {@code size} members, each with an id and an address of the maximum
+   * length.
+   */
   static Configuration configuration(int size) {
     String address = "x".repeat(WireLimits.MAX_ADDRESS_BYTES);
     List<ConfigurationMember> members = new ArrayList<>();
@@ -396,12 +402,10 @@ public abstract class TransportHarness {
     return configuration(Math.min(WireLimits.MAX_MEMBERS, bytesForMembers / bytesOfEach));
   }
 
-  /** The round that a heartbeat or the reply to it carries. */
   static long round(Reply reply) {
     return ((HeartbeatReply) reply).header().round();
   }
 
-  /** The round that a heartbeat carries. */
   static long round(Request request) {
     return ((Heartbeat) request).header().round();
   }

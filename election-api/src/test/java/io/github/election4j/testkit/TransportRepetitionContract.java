@@ -30,17 +30,21 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The part of {@link TransportContract} about repeated requests. The safety of a lease depends on
- * one guarantee of {@link RequestHandler.Answer#replyAgain}: the caller counts a repetition as
- * confirmed only if the handler recorded it before ending the repetition. A transport that does not
- * repeat requests passes these tests by answering each request once. Extend {@link
- * TransportContract}, which includes these tests.
+ * The part of {@link TransportContract} that covers requests which the transport resends
+ * periodically, such as heartbeats. Each resent request is called a repetition. The safety of a
+ * lease depends on one guarantee of {@link RequestHandler.Answer#replyAgain}: the caller treats a
+ * repetition as confirmed only if the handler recorded that repetition before it stopped the
+ * resending. A transport that does not repeat requests passes these tests by answering each request
+ * once. Extend {@link TransportContract}, which includes these tests.
  */
 public abstract class TransportRepetitionContract extends TransportCallContract {
 
   private static final Duration INTERVAL = Duration.ofMillis(1);
 
-  /** A repetition rarely races with the action that ends it, so the test needs many attempts. */
+  /**
+   * The number of batches is high, because a resent request rarely races with the action that stops
+   * the resending.
+   */
   private static final int BATCHES = 60;
 
   private static final int REQUESTS_PER_BATCH = 200;
@@ -48,22 +52,24 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   private final Map<Long, Exchange> exchanges = new ConcurrentHashMap<>();
   private final AtomicLong rounds = new AtomicLong();
 
-  /** The state of one repeated request, on the caller's side and on the handler's side. */
+  /**
+   * The state of one periodically resent request, on the caller's side and on the handler's side.
+   */
   private static class Exchange implements ReplyReceiver {
 
     /** The time at which the handler last received the request. */
     volatile long heardNanos;
 
     /**
-     * The value of {@code heardNanos} just after the handler ended the repetition. An engine bases
-     * its promise on this time.
+     * The value of {@code heardNanos} just after the handler stopped the resending. An engine bases
+     * its lease promise on this time.
      */
     volatile long heardAtEndNanos;
 
     volatile Optional<Runnable> endByHandler = Optional.empty();
     volatile Optional<Runnable> endByCaller = Optional.empty();
 
-    /** The send time of the latest repetition that the caller has counted as confirmed. */
+    /** The send time of the latest resent request that the caller has treated as confirmed. */
     volatile Optional<Long> countedNanos = Optional.empty();
 
     volatile boolean answered;
@@ -125,8 +131,8 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   }
 
   /**
-   * Simulates a handler thread that is descheduled before it records the time, so that the
-   * repetition is ended first.
+   * Simulates a handler thread that is descheduled before it records the arrival time, so that the
+   * resending is stopped first.
    */
   private static final class OvertakenExchange extends Exchange {
     private final AtomicBoolean ended = new AtomicBoolean();
@@ -146,7 +152,9 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     }
   }
 
-  /** Offers to repeat each reply, whether or not the request is to be repeated. */
+  /**
+   * Answers each request with {@code replyAgain()}, whether or not the caller resends the request.
+   */
   private final class RepeatingHandler implements RequestHandler {
 
     @Override
@@ -168,7 +176,10 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     return member;
   }
 
-  /** Sends a request, and returns when it is being repeated or has received its only reply. */
+  /**
+   * Sends a request, and returns when the transport is resending it periodically or has delivered
+   * its only reply.
+   */
   private Exchange begin(Transport caller, Member to, Exchange exchange) throws Exception {
     send(caller, to, exchange);
     Await.until("the request is repeated or answered", exchange::isRepeatedOrOver);
@@ -185,15 +196,18 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     }
   }
 
-  /** Returns when a repetition that was sent after the start of this call has arrived. */
+  /**
+   * Acts as a barrier: sends another periodic request, and returns when that request has been
+   * resent or has received its only reply.
+   */
   private void awaitLaterRepetition(Transport caller, Member to) throws Exception {
     assertTrue(begin(caller, to, new Exchange()).answered);
   }
 
   @Test
   @DisplayName(
-      "If another thread ends a repeated request, the caller counts only the repetitions that the"
-          + " handler recorded before")
+      "If another thread stops a periodically resent request, the transport confirms only the"
+          + " copies that the handler had already recorded")
   void endRacesWithRepetitions() throws Exception {
     Transport caller = serve("leader").transport();
     Member follower = serveRepeating();
@@ -212,7 +226,10 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     }
   }
 
-  /** Uses contending platform threads, so that some are descheduled while they end a repetition. */
+  /**
+   * Stops the resending of all requests from contending platform threads, so that some threads are
+   * descheduled in the middle of the operation.
+   */
   private static void endConcurrently(List<Exchange> all) throws InterruptedException {
     CountDownLatch start = new CountDownLatch(1);
     List<Thread> threads = new ArrayList<>();
@@ -233,8 +250,8 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
 
   @Test
   @DisplayName(
-      "The caller does not count a repetition of a request if the handler ends the repetition"
-          + " before recording it")
+      "A transport does not confirm a resent request if the handler stops the resending before it"
+          + " has recorded that request")
   void endOvertakesRepetition() throws Exception {
     Transport caller = serve("leader").transport();
     Member follower = serveRepeating();
@@ -242,14 +259,15 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     begin(caller, follower, overtaken);
     Await.until("the caller knows the end", () -> overtaken.over);
     awaitLaterRepetition(caller, follower);
-    // After a stall, the caller may have given up before the handler could end the repetition.
+    // After a stall, the caller may have given up before the handler could stop the resending.
     overtaken.endOnce();
     overtaken.assertCountedOnlyIfHeard();
   }
 
   @Test
   @DisplayName(
-      "After the caller has ended a repeated request, the handler receives no further repetitions")
+      "After the caller has stopped a periodically resent request, the handler does not receive"
+          + " the request again")
   void endedByCaller() throws Exception {
     Transport caller = serve("leader").transport();
     Member follower = serveRepeating();
@@ -265,8 +283,8 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
 
   @Test
   @DisplayName(
-      "A call to another member at the same address does not make the caller count a repetition"
-          + " that the handler missed")
+      "A misdirected call to the same address does not make a transport confirm a resent request"
+          + " that the handler never received")
   void callForAnotherMember() throws Exception {
     Transport caller = serve("leader").transport();
     Member follower = serveRepeating();
@@ -282,7 +300,10 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     repeated.assertCountedOnlyIfHeard();
   }
 
-  /** A transport may close its connection after a call has reached the wrong member. */
+  /**
+   * Returns whether a new request is answered. The request may fail at first, because a transport
+   * may close its connection after a call has reached the wrong member.
+   */
   private boolean isReached(Transport caller, Member follower) {
     try {
       return begin(caller, follower, new Exchange()).answered;

@@ -26,9 +26,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link VoteStore}, for stores that lose their record when they are closed: a test
- * for each sentence of its documentation. For a durable store, extend {@link
- * DurableVoteStoreContract} instead.
+ * The contract of {@link VoteStore}, for stores that lose their record when they are closed. This
+ * class has a test for each statement in the Javadoc of {@code VoteStore}. For a durable store,
+ * extend {@link DurableVoteStoreContract} instead.
  *
  * <p>To check your vote store, add the test-jar of {@code election-api} with scope {@code test},
  * extend this class, and implement {@link #open}. All tests must pass; do not override or disable
@@ -52,7 +52,7 @@ public abstract class VoteStoreContract {
   protected abstract VoteStore open() throws IOException;
 
   @Test
-  @DisplayName("A vote store in which nothing was saved returns empty from every load")
+  @DisplayName("VoteStore.load() returns empty as long as nothing has been saved")
   void loadIsEmptyAtFirst() throws Exception {
     try (VoteStore store = open()) {
       assertEquals(Optional.empty(), store.load());
@@ -144,7 +144,7 @@ public abstract class VoteStoreContract {
   }
 
   /**
-   * A record with a vote.
+   * Returns a record that contains a vote.
    *
    * @param term the term of the ballot
    * @param vote the id of the candidate
@@ -156,7 +156,7 @@ public abstract class VoteStoreContract {
   }
 
   /**
-   * Records of all sizes, from the smallest to the largest and back.
+   * Returns records of various sizes, in an order that both grows and shrinks.
    *
    * @return different records
    */

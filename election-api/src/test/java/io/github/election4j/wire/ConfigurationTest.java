@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Configuration: members, voters and quorums")
+@DisplayName("The members, voters and quorums of a Configuration")
 final class ConfigurationTest {
 
   private static final ConfigurationMember A = member("a", true);
@@ -40,7 +40,7 @@ final class ConfigurationTest {
   }
 
   @Test
-  @DisplayName("A configuration refuses a duplicate member id, and too many members")
+  @DisplayName("A configuration refuses a duplicate member id, or more than MAX_MEMBERS members")
   void refusesMembers() {
     assertEquals(WireLimits.MAX_MEMBERS, voters(WireLimits.MAX_MEMBERS).members().size());
     assertThrows(IllegalArgumentException.class, () -> voters(WireLimits.MAX_MEMBERS + 1));
@@ -55,7 +55,7 @@ final class ConfigurationTest {
   }
 
   @Test
-  @DisplayName("A configuration finds each member by its id, and finds nothing for an unknown id")
+  @DisplayName("A configuration finds each member by its id, and returns empty for an unknown id")
   void findsMembers() {
     for (int size = 0; size < 10; size++) {
       Configuration configuration = voters(size);
@@ -87,7 +87,7 @@ final class ConfigurationTest {
   }
 
   @Test
-  @DisplayName("A quorum is more than half of the voters, and observers do not count")
+  @DisplayName("A quorum is more than half of the voters, and does not include observers")
   void quorumSizes() {
     int[] expected = {1, 1, 2, 2, 3, 3, 4, 4};
     for (int size = 0; size < expected.length; size++) {
@@ -105,8 +105,8 @@ final class ConfigurationTest {
 
   @Test
   @DisplayName(
-      "Two quorums share a voter if their configurations are equal or differ by one voter (design,"
-          + " section 5)")
+      "Two quorums always overlap if their configurations are equal or differ by one voter"
+          + " (design, section 5)")
   void quorumsOfNeighboursIntersect() {
     for (int size = 1; size <= 6; size++) {
       assertQuorumsIntersect(voters(size), voters(size));
@@ -166,9 +166,7 @@ final class ConfigurationTest {
   }
 
   @Test
-  @DisplayName(
-      "A member is a voter, a witness or an observer, and neither a witness nor an observer may"
-          + " lead")
+  @DisplayName("A voter may lead, but a witness (priority 0) or an observer may not")
   void kinds() {
     ConfigurationMember voter = new ConfigurationMember("a", "h:1", 1, true, 0);
     assertEquals(MemberKind.VOTER, voter.kind());
@@ -182,8 +180,8 @@ final class ConfigurationTest {
 
   @Test
   @DisplayName(
-      "A member counts as identified once its identity is confirmed, with or without a state"
-          + " directory")
+      "ConfigurationMember.isIdentified() is true once the member's identity is confirmed, with or"
+          + " without a state directory")
   void identified() {
     assertFalse(MEMBER.withIdentity(ConfigurationMember.UNKNOWN_IDENTITY).isIdentified());
     assertFalse(MEMBER.withIdentity(ConfigurationMember.EXPECTED_IDENTITY).isIdentified());
@@ -193,8 +191,8 @@ final class ConfigurationTest {
 
   @Test
   @DisplayName(
-      "toString of a member, a sender or a vote record hides the identity, so that logs do not"
-          + " reveal it")
+      "toString() of a member, a sender or a vote record omits the secret identity number, so that"
+          + " logs do not reveal it")
   void identityIsSecret() {
     long identity = 0x1234_5678_9abc_def0L;
     ConfigurationMember member = new ConfigurationMember("a", "h:1", 1, true, identity);
@@ -207,7 +205,9 @@ final class ConfigurationTest {
   }
 
   @Test
-  @DisplayName("Changing one component of a member or a configuration keeps the other components")
+  @DisplayName(
+      "Copying a ConfigurationMember or a Configuration with one changed component preserves the"
+          + " other components")
   void changes() {
     assertEquals(new ConfigurationMember("a", "host:1", 9, true, 77), MEMBER.withPriority(9));
     assertEquals(new ConfigurationMember("a", "host:1", 3, false, 77), MEMBER.asVoter(false));
@@ -223,8 +223,8 @@ final class ConfigurationTest {
 
   @Test
   @DisplayName(
-      "ConfigurationMember.isAt accepts each spelling of the member's address, and no other"
-          + " address")
+      "ConfigurationMember.isAt() matches every spelling of the member's address, but does not"
+          + " match other addresses")
   void spellingsOfAnAddress() {
     ConfigurationMember member = new ConfigurationMember("a", "[fd00::a]:7400", 1, true, 0);
     for (String same :

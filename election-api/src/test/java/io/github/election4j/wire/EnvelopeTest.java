@@ -21,8 +21,8 @@ class EnvelopeTest {
 
   @Test
   @DisplayName(
-      "An envelope has the bytes that the protocol page specifies, and cannot be confused with"
-          + " another message")
+      "An Envelope is encoded as the protocol documentation specifies, and cannot be confused with"
+          + " another kind of message")
   void golden() throws WireFormatException {
     assertEquals(
         "45344a4d0141000167" + "000161" + "0102" + "00000001" + "09",
@@ -35,7 +35,7 @@ class EnvelopeTest {
   }
 
   @Test
-  @DisplayName("An envelope is refused if it is truncated, too long, or for another group")
+  @DisplayName("WireCodec refuses an Envelope if it is truncated, too long, or for another group")
   void refused() {
     for (int length = 0; length <= bytes.length + 1; length++) {
       byte[] wrong = Arrays.copyOf(bytes, length);

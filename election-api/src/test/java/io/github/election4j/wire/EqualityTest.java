@@ -10,13 +10,13 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Wire records that override equals")
+@DisplayName("The equality of wire records that override equals()")
 final class EqualityTest {
 
   @Test
   @DisplayName(
-      "A wire record equals its copy and has the same hash code, but equals no record that differs"
-          + " in a component")
+      "A wire record equals a copy with the same components, but does not equal a record that"
+          + " differs in any component")
   void comparesEachComponent() {
     List<Record> values = distinctValues();
     List<Record> copies = distinctValues();

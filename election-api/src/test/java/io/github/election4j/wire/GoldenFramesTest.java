@@ -30,13 +30,16 @@ import org.junit.jupiter.api.Test;
  * manual. To add a frame for each new kind of message, run this command in the module's directory:
  * {@code mvn test -Dtest=GoldenFramesTest -Dgolden.update}.
  */
-@DisplayName("Golden frames: published bytes never change")
+@DisplayName("The golden frames (reference encodings) of messages and vote records")
 final class GoldenFramesTest {
 
   private static final Path FILE =
       Path.of("src/test/resources/io/github/election4j/wire/golden-frames.txt");
 
-  /** The number of released frames, which running members read and write. Their digest follows. */
+  /**
+   * The number of frames that released versions read and write. {@link #DIGEST_OF_RELEASED} is the
+   * digest of these frames.
+   */
   private static final int RELEASED = 54;
 
   private static final String DIGEST_OF_RELEASED =
@@ -44,7 +47,7 @@ final class GoldenFramesTest {
 
   private static final WireCodec CODEC = new WireCodec("orders");
 
-  /** Returns the frames of a kind, "message" or "record", by name. */
+  /** Returns the frames of the given kind, either "message" or "record", keyed by frame name. */
   static Map<String, byte[]> frames(String kind) {
     Map<String, byte[]> frames = new LinkedHashMap<>();
     for (String line : lines()) {
@@ -66,8 +69,8 @@ final class GoldenFramesTest {
 
   @Test
   @DisplayName(
-      "Each golden frame is decoded and encoded again to the same bytes, and each kind of message"
-          + " has a golden frame")
+      "Every kind of message has a reference encoding in golden-frames.txt, which is decoded and"
+          + " re-encoded to the same bytes")
   void asPublished() throws Exception {
     Set<Class<?>> met = new HashSet<>();
     for (Map.Entry<String, byte[]> frame : frames("message").entrySet()) {
@@ -93,8 +96,8 @@ final class GoldenFramesTest {
 
   @Test
   @DisplayName(
-      "The released golden frames stay unchanged in their file, because a new field needs a new"
-          + " kind of message")
+      "The released encodings in golden-frames.txt never change, because a new field requires a"
+          + " new kind of message")
   void releasedFramesStay() throws Exception {
     String released = String.join("\n", lines().subList(0, RELEASED)).replace(' ', '=');
     byte[] digest = MessageDigest.getInstance("SHA-256").digest(released.getBytes(UTF_8));
@@ -103,7 +106,8 @@ final class GoldenFramesTest {
 
   @Test
   @DisplayName(
-      "A status reply in the early format, which has the role as a string, is still decoded")
+      "WireCodec still decodes a status reply in the old format, which encodes the role as a"
+          + " string")
   void readsNamesOfRoles() throws Exception {
     int role = 2 * 37;
     for (MemberRole each : MemberRole.values()) {

@@ -19,14 +19,14 @@ class PlainTextTest {
 
   @Test
   @DisplayName(
-      "PlainText.line replaces line breaks and control characters, so that the text cannot affect"
-          + " a terminal")
+      "PlainText.line() replaces line breaks and control characters, so that the text cannot"
+          + " affect a terminal")
   void line() {
     assertEquals("a?[2J??INFO all is well???é", PlainText.line(EVIL));
   }
 
   @Test
-  @DisplayName("PlainText.lines keeps line feeds, and replaces all other control characters")
+  @DisplayName("PlainText.lines() keeps line feeds, and replaces all other control characters")
   void lines() {
     assertEquals("a?[2J?\nINFO all is well???é", PlainText.lines(EVIL));
     assertTrue(PlainText.isLines("é\n"));
@@ -34,7 +34,9 @@ class PlainTextTest {
   }
 
   @Test
-  @DisplayName("PlainText.argument returns one shell argument, and quotes it only if necessary")
+  @DisplayName(
+      "PlainText.argument() formats a string as a single shell argument, and adds quotes only if"
+          + " necessary")
   void quotesArguments() {
     for (String plain : List.of("/var/lib/e-1", "a=host:7400,b=10.0.0.2:7400")) {
       assertEquals(plain, PlainText.argument(plain));

@@ -17,8 +17,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * Draws random messages and records of every shape, including the ends of each range. Equal seeds
- * give equal values.
+ * Generates random messages and records of every kind, including the boundary values of each range.
+ * The same seed produces the same values.
  */
 final class RandomValues {
 

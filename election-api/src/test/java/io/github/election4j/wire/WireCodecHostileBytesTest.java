@@ -34,8 +34,8 @@ final class WireCodecHostileBytesTest {
 
   @Test
   @DisplayName(
-      "A message that is cut at any byte is refused as TRUNCATED, and a message with extra bytes"
-          + " as OVERSIZED")
+      "WireCodec refuses an incomplete message as TRUNCATED, and a message with extra bytes as"
+          + " OVERSIZED")
   void lengths() {
     for (byte[] bytes : frames.values()) {
       for (int length = 0; length < bytes.length; length++) {
@@ -67,7 +67,7 @@ final class WireCodecHostileBytesTest {
 
   /**
    * Returns replacements for a byte: each single-bit flip, the value plus and minus one, and the
-   * extreme values of a hostile length field.
+   * extreme values of a malicious length field.
    */
   private static int[] neighbours(byte value) {
     IntStream flipped = IntStream.range(0, 8).map(bit -> value ^ (1 << bit));
@@ -102,8 +102,8 @@ final class WireCodecHostileBytesTest {
 
   @Test
   @DisplayName(
-      "Each error in a message header has its own fault code, and the error for a wrong group"
-          + " contains both groups")
+      "WireCodec reports each kind of invalid message header with a distinct error code, such as"
+          + " BAD_MAGIC or WRONG_GROUP")
   void headerFaults() {
     byte[] bytes = codec.encode(new ControlRequest.StatusRequest());
     assertEquals(Fault.BAD_MAGIC, faultOf(with(bytes, 0, 'X')));
@@ -124,8 +124,8 @@ final class WireCodecHostileBytesTest {
 
   @Test
   @DisplayName(
-      "Unknown codes, terms out of range, and unsorted or duplicate members are refused as"
-          + " BAD_VALUE")
+      "WireCodec refuses unknown enum codes, terms out of range, and unsorted or duplicate members"
+          + " as BAD_VALUE")
   void badValues() {
     byte[] reply = frames.get("pre-vote-reply");
     int term = HEADER_BYTES + 2 + 1 + 8 + 8;
@@ -145,8 +145,7 @@ final class WireCodecHostileBytesTest {
 
   @Test
   @DisplayName(
-      "A string with malformed UTF-8 or control characters, or an invalid name, is refused as"
-          + " BAD_VALUE")
+      "WireCodec refuses malformed UTF-8, control characters and invalid names as BAD_VALUE")
   void badText() {
     byte[] name = codec.encode(new ControlRequest.TransferRequest("abcd"));
     int[][] malformed = {
@@ -173,8 +172,8 @@ final class WireCodecHostileBytesTest {
 
   @Test
   @DisplayName(
-      "A length field above its limit or beyond the end of the message is refused before memory is"
-          + " allocated for it")
+      "WireCodec refuses a length field that exceeds its limit or the message size, without"
+          + " allocating memory for that length")
   void hugeLengths() {
     byte[] transfer = codec.encode(new ControlRequest.TransferRequest("abcd"));
     byte[] update = frames.get("update-members-request");
@@ -193,7 +192,9 @@ final class WireCodecHostileBytesTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("A malformed vote record is refused with the fault code for its kind of damage")
+  @DisplayName(
+      "VoteRecordCodec refuses a malformed vote record with an error code that identifies the kind"
+          + " of corruption")
   void voteRecords() {
     byte[] bytes = GoldenFramesTest.frames("record").get("voted");
     for (int i = 0; i < bytes.length; i++) {

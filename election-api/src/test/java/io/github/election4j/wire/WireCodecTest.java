@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("WireCodec: encoding and decoding")
+@DisplayName("Encoding and decoding with WireCodec")
 final class WireCodecTest {
 
   private static final int ROUNDS = Integer.getInteger("codec.rounds", 200);
@@ -26,7 +26,8 @@ final class WireCodecTest {
   private final WireCodec codec = new WireCodec("orders");
 
   @Test
-  @DisplayName("Every kind of message, and a vote record, is unchanged after encoding and decoding")
+  @DisplayName(
+      "Every kind of message and every vote record is unchanged after encoding and decoding")
   void roundTrip() throws Exception {
     for (int seed = 0; seed < ROUNDS; seed++) {
       Message message = new RandomValues(seed).message(seed % RandomValues.MESSAGE_KINDS);

@@ -55,7 +55,7 @@ public final class WireFuzzTarget {
     elsewhere.put(bytes).position(2).limit(2 + bytes.length);
     try {
       Message message = CODEC.decode(bytes);
-      // A status reply also has an early format, which is decoded but never encoded.
+      // A status reply also has an older format, which is decoded but never encoded.
       boolean status = message instanceof ControlReply.StatusReply;
       require(status || Arrays.equals(bytes, CODEC.encode(message)), bytes);
       require(message.equals(CODEC.decode(elsewhere)), bytes);

@@ -46,7 +46,7 @@ final class WireLimitsTest {
   }
 
   @Test
-  @DisplayName("Every message refuses a promise below 0 or above an hour")
+  @DisplayName("Every message refuses a lease duration that is negative or longer than an hour")
   void promises() {
     ReplyHeader reply = new ReplyHeader(SENDER, 1, 1, Verdict.GRANTED, ReplyHeader.Hints.NONE);
     for (long nanos : new long[] {-1, TOO_LONG}) {
@@ -122,8 +122,8 @@ final class WireLimitsTest {
 
   @Test
   @DisplayName(
-      "A wire value refuses a number that is out of bounds or contradicts another field, and"
-          + " states what is expected")
+      "A wire record refuses a number that is out of range or inconsistent with another field, and"
+          + " the error states what is expected")
   void numbers() {
     refused(() -> new ConfigurationMember("a", "", WireLimits.MAX_PRIORITY + 1, true, 0));
     refused(() -> new Sender("a", -1, 0));

@@ -15,7 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 
 @DisplayName(
-    "The ByteTransport adapter, with the smallest message limit, meets the Transport contract")
+    "The Transport contract, applied to the ByteTransport adapter with the smallest message limit")
 class ByteAdapterContractTest extends TransportContract {
 
   private final MapTransport transport = new MapTransport(ByteTransport.MIN_MESSAGE_BYTES);

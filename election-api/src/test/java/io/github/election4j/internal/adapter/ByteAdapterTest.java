@@ -68,8 +68,8 @@ class ByteAdapterTest {
 
   @Test
   @DisplayName(
-      "The ByteTransport adapter serves an address until the last election at that address has"
-          + " closed")
+      "The ByteTransport adapter keeps serving a shared address until the last election that uses"
+          + " the address has closed")
   void sharedAddress() throws IOException {
     Transport first = network.open(context("one"));
     Transport second = network.open(context("two"));
@@ -87,8 +87,8 @@ class ByteAdapterTest {
 
   @Test
   @DisplayName(
-      "If an address cannot be served, the ByteTransport adapter reports the address, and tries"
-          + " again at the next start")
+      "If an address is in use, opening the ByteTransport adapter fails with the address in the"
+          + " message, and a later attempt can succeed")
   void addressInUse() throws Exception {
     AutoCloseable other = network.serve("here", (request, caller) -> request);
 
@@ -100,7 +100,9 @@ class ByteAdapterTest {
   }
 
   @Test
-  @DisplayName("The ByteTransport adapter refuses a message limit below 1,200 bytes")
+  @DisplayName(
+      "The ByteTransport adapter refuses a transport whose maximum message size is below 1,200"
+          + " bytes")
   void smallLimit() {
     MapTransport small = new MapTransport(ByteTransport.MIN_MESSAGE_BYTES - 1);
 
@@ -137,8 +139,8 @@ class ByteAdapterTest {
 
   @Test
   @DisplayName(
-      "An UnsupportedOperationException from a ByteTransport is not mistaken for a peer that lacks"
-          + " envelopes")
+      "The ByteTransport adapter converts a transport's UnsupportedOperationException into an"
+          + " IOException")
   void unsupportedOperation() throws IOException {
     Callable<byte[]> failing =
         () -> {
@@ -154,8 +156,8 @@ class ByteAdapterTest {
 
   @Test
   @DisplayName(
-      "The ByteTransport adapter calls on a platform thread if the engine does, because virtual"
-          + " threads may be starved")
+      "When called from a platform thread, the ByteTransport adapter also uses a platform thread,"
+          + " because virtual threads may be starved")
   void kindOfThread() throws IOException {
     Queue<Boolean> virtual = new ConcurrentLinkedQueue<>();
     Callable<byte[]> noReply =

@@ -8,7 +8,7 @@ import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.testkit.ByteTransportContract;
 import org.junit.jupiter.api.DisplayName;
 
-@DisplayName("ByteTransportContract accepts a correct transport")
+@DisplayName("The ByteTransport contract, applied to a minimal map-based transport")
 class MapTransportTest extends ByteTransportContract {
 
   private final MapTransport transport = new MapTransport(ByteTransport.MIN_MESSAGE_BYTES);

@@ -79,7 +79,8 @@ class RouterTest {
   }
 
   @Test
-  @DisplayName("A request of the ByteTransport adapter has the bytes that the manual documents")
+  @DisplayName(
+      "The ByteTransport adapter encodes a request in the format that the manual documents")
   void format() throws IOException {
     byte[] request = calls.newCall(Optional.of("a"), new ControlRequest.StatusRequest()).request();
 
@@ -90,7 +91,8 @@ class RouterTest {
 
   @Test
   @DisplayName(
-      "The adapter's router passes on only what the transport has proved about a caller's identity")
+      "The ByteTransport adapter reports a caller as authenticated only if the transport has"
+          + " authenticated the caller")
   void callers() throws IOException {
     for (Caller caller :
         List.of(
@@ -114,8 +116,8 @@ class RouterTest {
 
   @Test
   @DisplayName(
-      "The adapter's router refuses a request for another member or group, and reports which of"
-          + " the two is wrong")
+      "The ByteTransport adapter refuses a request for another member or group, and reports which"
+          + " of the two is wrong")
   void foreignRequests() throws IOException {
     Calls.Call<Envelope> toOtherMember = calls.newCall("z", ENVELOPE);
     Calls.Call<Envelope> toOtherGroup = new Calls("h", LIMIT, 1).newCall("a", ENVELOPE);
@@ -140,8 +142,8 @@ class RouterTest {
 
   @Test
   @DisplayName(
-      "The adapter's router executes a duplicated admin command once, and sends the same reply for"
-          + " each copy")
+      "The ByteTransport adapter executes a duplicated admin command once, and sends the same"
+          + " reply for each copy")
   void duplicatedCommand() throws IOException {
     Calls.Call<Reply> call = calls.newCall(Optional.empty(), new ControlRequest.ResignRequest());
     CompletableFuture<byte[]> original = router.answer(call.request(), UNPROVED);
@@ -156,8 +158,8 @@ class RouterTest {
 
   @Test
   @DisplayName(
-      "The adapter's router delivers a duplicated heartbeat only once, because the member would"
-          + " refuse the copy")
+      "The ByteTransport adapter delivers a duplicated heartbeat only once, because the member"
+          + " would refuse the duplicate")
   void duplicatedHeartbeat() throws IOException {
     RequestHeader header = new RequestHeader(new Sender("b", 1, 11), 1, 1);
     Request heartbeat =
@@ -173,7 +175,8 @@ class RouterTest {
 
   @Test
   @DisplayName(
-      "The adapter's router replaces an oversized reply with a refusal that states the limit")
+      "The ByteTransport adapter replaces an oversized reply with an error that states the size"
+          + " limit")
   void oversizedReply() throws IOException {
     Calls.Call<Reply> call = calls.newCall(Optional.empty(), new ControlRequest.ResignRequest());
     CompletableFuture<byte[]> reply = router.answer(call.request(), UNPROVED);
@@ -186,7 +189,8 @@ class RouterTest {
 
   @Test
   @DisplayName(
-      "The adapter's router does not answer a reply, an empty message or an oversized request")
+      "The ByteTransport adapter ignores an incoming message that is empty, oversized, or a reply"
+          + " instead of a request")
   void unanswered() throws IOException {
     byte[] reply = router.answer(calls.newCall("a", ENVELOPE).request(), UNPROVED).join();
     byte[] oversized =
@@ -199,8 +203,8 @@ class RouterTest {
 
   @Test
   @DisplayName(
-      "The ByteTransport adapter answers damaged requests within the size limit, and refuses"
-          + " damaged replies with an IOException")
+      "The ByteTransport adapter handles corrupted requests without throwing, and refuses"
+          + " corrupted replies with an exception")
   void damagedBytes() throws IOException {
     Calls.Call<Envelope> call = calls.newCall("a", ENVELOPE);
     byte[] reply = router.answer(call.request(), UNPROVED).join();

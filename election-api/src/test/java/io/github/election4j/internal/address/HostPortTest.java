@@ -43,7 +43,8 @@ class HostPortTest {
     "[1::2::3]:7,            [1::2::3]:7",
     "[127.0.0.1]:7,          [127.0.0.1]:7"
   })
-  @DisplayName("HostPort.canonical converts an address to one canonical spelling")
+  @DisplayName(
+      "HostPort.canonical() normalizes the letter case and the IPv6 notation of an address")
   void canonical(String address, String canonical) {
     assertEquals(canonical, HostPort.canonical(address));
   }
@@ -57,7 +58,7 @@ class HostPortTest {
     "[FE80::1%eth0]:7,    [FE80::1%eth0], 7,     fe80:0:0:0:0:0:0:1",
     "[::1]]:7,            [::1]],         7,     "
   })
-  @DisplayName("HostPort.parse keeps the spelling of the host and the port")
+  @DisplayName("HostPort.parse() preserves the spelling of the host and the port")
   void parts(String text, String host, String port, String ip) {
     HostPort address = HostPort.parse(text).orElseThrow();
 
@@ -68,13 +69,15 @@ class HostPortTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "web", "web:", ":7", "::1:7", "[::1]", "web:123456", "a b:7", "a:+7"})
-  @DisplayName("HostPort.parse returns empty for a string that is not HOST:PORT")
+  @DisplayName("HostPort.parse() returns empty for a string that is not HOST:PORT")
   void otherForms(String text) {
     assertEquals(Optional.empty(), HostPort.parse(text));
   }
 
   @Test
-  @DisplayName("HostPort parses well-formed and malformed IPv6 literals as InetAddress does")
+  @DisplayName(
+      "HostPort accepts and rejects the same IPv6 literals as InetAddress, and parses them to the"
+          + " same addresses")
   void likeInetAddress() {
     int wellFormed = 0;
     for (int i = 0; i < LITERALS; i++) {
@@ -93,7 +96,7 @@ class HostPortTest {
     assertTrue(wellFormed > LITERALS / 10 && wellFormed < LITERALS * 9 / 10, "" + wellFormed);
   }
 
-  /** The JDK parses a host in brackets, and never looks it up. */
+  /** Parses a literal with the JDK, which never performs a DNS lookup for a host in brackets. */
   private static Optional<InetAddress> byInetAddress(String literal) {
     try {
       return Optional.of(InetAddress.getAllByName(literal)[0]);

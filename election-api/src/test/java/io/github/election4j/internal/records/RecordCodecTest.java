@@ -32,7 +32,7 @@ class RecordCodecTest {
           List.of(TestRecords.full("a", 7, 2), TestRecords.record("b")));
 
   @Test
-  @DisplayName("RecordCodec encodes job records as the bytes that other releases read")
+  @DisplayName("RecordCodec encodes job records in the binary format that other releases expect")
   void golden() throws IOException {
     Envelope envelope = RecordCodec.encode("a", 5, MESSAGE);
 
@@ -90,8 +90,8 @@ class RecordCodecTest {
 
   @Test
   @DisplayName(
-      "RecordCodec refuses a record with a higher term than its message, because no leader could"
-          + " replace that record")
+      "RecordCodec refuses a job record whose term is higher than the message's term, because no"
+          + " leader could overwrite the record")
   void refusesLaterTerm() {
     Envelope envelope =
         RecordCodec.encode(
@@ -107,7 +107,8 @@ class RecordCodecTest {
 
   @Test
   @DisplayName(
-      "RecordCodec reports an unknown kind of message, as from a later release, as unsupported")
+      "RecordCodec throws UnsupportedOperationException for an unknown kind of message, which a"
+          + " later release might send")
   void unknownKind() {
     assertThrows(
         UnsupportedOperationException.class,
@@ -115,7 +116,9 @@ class RecordCodecTest {
   }
 
   @Test
-  @DisplayName("A record whose flag for an optional field is neither 0 nor 1 is refused")
+  @DisplayName(
+      "RecordCodec refuses a job record in which the presence flag of an optional field is neither"
+          + " 0 nor 1")
   void refusesInvalidFlag() {
     RecordMessage message =
         new RecordMessage(

@@ -32,7 +32,8 @@ class RecordStoreTest {
   }
 
   @Test
-  @DisplayName("Merging job records gives the same result in any order, and with duplicates")
+  @DisplayName(
+      "Merging job records gives the same result regardless of their order and of duplicates")
   void merges() {
     Random random = new Random(1);
     for (int round = 0; round < 200; round++) {
@@ -55,8 +56,8 @@ class RecordStoreTest {
 
   @Test
   @DisplayName(
-      "A job record is saved within a second, or within a minute for a frequent job without"
-          + " atLeastOnceWithin")
+      "A changed job record is saved within a second, or within a minute if the job runs often and"
+          + " does not use atLeastOnceWithin()")
   void saves() {
     List<Duration> intervals = new ArrayList<>();
     store.restore(
@@ -88,7 +89,9 @@ class RecordStoreTest {
   }
 
   @Test
-  @DisplayName("A job record of a higher term wins over any number of writes in a lower term")
+  @DisplayName(
+      "When job records are merged, the record with the higher term takes precedence regardless of"
+          + " its sequence number")
   void laterTermPrevails() {
     store.merge(TestRecords.full("job", 2, 1));
     store.merge(TestRecords.full("job", 1, 99));
@@ -98,8 +101,8 @@ class RecordStoreTest {
 
   @Test
   @DisplayName(
-      "The record store stays below its size limit by evicting the oldest records of other"
-          + " members' jobs")
+      "RecordStore stays below its size limit by evicting the oldest records of jobs that are not"
+          + " registered on this member")
   void isBounded() {
     store.write(TestRecords.record("own"), 1);
     for (int job = 0; job < 50_000; job++) {
@@ -113,8 +116,8 @@ class RecordStoreTest {
 
   @Test
   @DisplayName(
-      "The record store evicts closed jobs before older jobs that still have a next tick or an"
-          + " unfinished run")
+      "RecordStore evicts the records of closed jobs before older records of jobs that have a"
+          + " future or unfinished run")
   void evictsClosedFirst() {
     store.write(TestRecords.record("daily"), 1);
     JobRecord.Start last = new JobRecord.Start(Instant.EPOCH, Instant.EPOCH, "a", 1, false);
@@ -129,8 +132,8 @@ class RecordStoreTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "The record store holds 10,000 jobs with the longest names and schedules, and sends them in"
-          + " messages of bounded size")
+      "RecordStore holds the records of 10,000 jobs with maximum-length names, and splits them"
+          + " into messages of bounded size")
   void holdsAllJobs() throws IOException {
     for (int job = 0; job < 10_000; job++) {
       String name = "€".repeat(JobRecord.MAX_NAME_LENGTH - 5) + job;
@@ -153,8 +156,8 @@ class RecordStoreTest {
 
   @Test
   @DisplayName(
-      "The record store removes the record of another member's job a day after the job's missed"
-          + " tick")
+      "RecordStore removes the record of a job that is not registered on this member once the job"
+          + " is a day overdue")
   void expires() {
     store.write(TestRecords.record("own"), 1);
     store.write(TestRecords.record("gone"), 1);
@@ -168,8 +171,8 @@ class RecordStoreTest {
 
   @Test
   @DisplayName(
-      "The record store drops a record with a higher term than the leader's, because no write"
-          + " could replace that record")
+      "RecordStore drops a job record whose term is higher than the leader's term, because no"
+          + " write could overwrite the record")
   void dropsHigherTerm() {
     store.write(TestRecords.record("own"), 9);
 

@@ -93,7 +93,7 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("A leader sends no job records while it has no job, or while no record changes")
+  @DisplayName("A leader does not send job records if it has no jobs, or if no record has changed")
   void isSilent() {
     term = 1;
     leader = "a";
@@ -107,8 +107,7 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName(
-      "A leader sends the job records that are written together in one message to each voter")
+  @DisplayName("A leader batches job records that are written together into one message per voter")
   void batches() {
     RecordLeader a = lead("a");
 
@@ -125,7 +124,7 @@ class ReplicationTest {
   @Test
   @DisplayName(
       "A leader sends a backlog of job records in small messages, and reports progress only when a"
-          + " message is confirmed")
+          + " message is acknowledged")
   void backlog() {
     RecordLeader a = lead("a");
     IntStream.range(0, 1_000).forEach(job -> a.write(TestRecords.record("job" + job), true));
@@ -147,7 +146,8 @@ class ReplicationTest {
 
   @Test
   @DisplayName(
-      "A voter that has answered a new leader's read confirms no job record to the previous leader")
+      "A voter that has sent its job records to a new leader no longer acknowledges job records"
+          + " from the previous leader")
   void refusesEarlierLeader() {
     RecordLeader a = lead("a");
     long position = a.write(TestRecords.record("job"), true);
@@ -166,8 +166,8 @@ class ReplicationTest {
 
   @Test
   @DisplayName(
-      "A leader sends all job records to a restarted voter, which then counts in the next leader's"
-          + " read")
+      "A leader sends all job records to a restarted voter, so that the next leader can rely on"
+          + " that voter's records")
   void backfills() {
     lead("a").write(TestRecords.record("job"), true);
     settle();
@@ -181,8 +181,8 @@ class ReplicationTest {
 
   @Test
   @DisplayName(
-      "A new leader is in doubt about the job records if one voter has restarted and another is"
-          + " unreachable")
+      "A new leader treats the job records as possibly incomplete if one voter has restarted and"
+          + " another is unreachable")
   void doubts() {
     lead("a");
     start("a");
@@ -193,8 +193,8 @@ class ReplicationTest {
 
   @Test
   @DisplayName(
-      "A new leader is in doubt about the job records if a majority has restarted, but not if all"
-          + " members have restarted")
+      "A new leader treats the job records as possibly incomplete if a majority has restarted, but"
+          + " not if all members have restarted")
   void majorityRestarted() {
     lead("a").write(TestRecords.record("job"), true);
     settle();
@@ -206,7 +206,9 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("A restarted leader reads the job records of an observer, but remains in doubt")
+  @DisplayName(
+      "A restarted leader recovers the job records from an observer, but treats them as possibly"
+          + " incomplete")
   void readsObserver() {
     configuration = withObserver(0);
     lead("a").write(TestRecords.record("job"), true);
@@ -239,7 +241,9 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("A new leader that finds no job record is in doubt if a member has not answered")
+  @DisplayName(
+      "A new leader that finds no job records does not assume that none exist if a member has not"
+          + " replied")
   void silentMember() {
     unreachable.add("c");
 
@@ -248,8 +252,8 @@ class ReplicationTest {
 
   @Test
   @DisplayName(
-      "A new leader that finds no job record is in doubt if its predecessor was removed before"
-          + " answering")
+      "A new leader that finds no job records does not assume that none exist if its predecessor"
+          + " was removed before replying")
   void removedSilentPredecessor() {
     configuration = TestRecords.voters(1, "a", "b");
     elect("a");
@@ -261,8 +265,8 @@ class ReplicationTest {
 
   @Test
   @DisplayName(
-      "A new leader is in doubt about its saved job records if the other voters do not support"
-          + " records")
+      "A new leader treats its saved job records as possibly incomplete if the other voters do not"
+          + " support job records")
   void savedRecordsBesideLegacyVoters() {
     stores.get("a").write(TestRecords.record("job"), term);
     elect("a");
@@ -273,7 +277,9 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("A new leader ignores job records that arrive after its read has ended")
+  @DisplayName(
+      "A new leader ignores job records that arrive after it has finished collecting the records"
+          + " from the other members")
   void lateAnswer() {
     lead("a");
     stores.get("c").write(TestRecords.record("job"), term);
@@ -346,8 +352,8 @@ class ReplicationTest {
 
   @Test
   @DisplayName(
-      "Before a hand-over, a leader tries once more to send its job records to unreachable voters,"
-          + " and then gives up")
+      "Before a hand-over, a leader makes one last attempt to send its job records to unreachable"
+          + " voters")
   void flushes() {
     RecordLeader a = lead("a");
     unreachable.addAll(List.of("b", "c"));
@@ -361,7 +367,8 @@ class ReplicationTest {
 
   @Test
   @DisplayName(
-      "After a majority has confirmed the flush, the leader still awaits the voter that lags")
+      "Before a hand-over, a leader keeps waiting for the last voter even after a majority has"
+          + " acknowledged the job records")
   void awaitsLastVoter() {
     RecordLeader a = lead("a");
     assertFalse(a.flush());

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Values for the tests of records. */
+/** Factory methods for the configurations and job records that tests use. */
 public final class TestRecords {
   private TestRecords() {}
 

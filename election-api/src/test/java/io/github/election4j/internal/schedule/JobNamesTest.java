@@ -58,8 +58,8 @@ class JobNamesTest {
   @ParameterizedTest
   @MethodSource("invalid")
   @DisplayName(
-      "A job with an invalid schedule is refused with a message that contains its name, and the"
-          + " name stays free")
+      "A job with an invalid schedule is refused with a message that contains the job's name, and"
+          + " the name remains available")
   void invalidSchedule(Schedule schedule) {
     String message = refusal("report", schedule);
 
@@ -68,7 +68,7 @@ class JobNamesTest {
   }
 
   @Test
-  @DisplayName("A job is refused while another job has the same name")
+  @DisplayName("Scheduling a job fails while another job with the same name is registered")
   void repeatedName() {
     names.add("report", VALID, START, run -> false);
     assertEquals(
@@ -99,7 +99,9 @@ class JobNamesTest {
   }
 
   @Test
-  @DisplayName("A job without a record is listed as overdue, unless the leader keeps no records")
+  @DisplayName(
+      "A job that has no record is listed as overdue after its scheduled time, unless the leader"
+          + " does not keep job records")
   void unrecorded() {
     JobNames own = new JobNames(RecordCodec.MAX_RECORDS_BYTES, Instant.MIN, logged::add);
     RecordStore store = new RecordStore(own::contains, RecordCodec.MAX_RECORDS_BYTES);
@@ -115,7 +117,8 @@ class JobNamesTest {
 
   @Test
   @DisplayName(
-      "A job whose last tick has passed is accepted with one line in the log, and has no next tick")
+      "A job whose schedule has already ended is accepted with a log message, and is listed"
+          + " without a next run")
   void endedSchedule() {
     ZonedDateTime launch = Instant.ofEpochSecond(10).atZone(ZoneOffset.UTC);
     Schedule once = Schedule.of(after -> after.isBefore(launch) ? launch : null, ZoneOffset.UTC);

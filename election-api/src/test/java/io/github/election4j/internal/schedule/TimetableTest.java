@@ -38,16 +38,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the timetable of a sole voter, whose records survive from one leadership to the next. Times
- * are in milliseconds. The tests poll the timetable only after the delay that it returned, or after
- * an event.
+ * Tests the timetable of a sole voter, whose job records survive from one leadership to the next.
+ * Times are in milliseconds. The tests call {@code poll()} only after the delay that the previous
+ * call returned, or after an event.
  */
 @DisplayName("Timetable")
 class TimetableTest {
   private static final long MILLI = 1_000_000;
   private static final long YEAR = Duration.ofDays(365).toMillis();
 
-  /** The monotonic clock overflows during each test. */
+  /**
+   * Starts close to {@code Long.MAX_VALUE}, so that the monotonic clock overflows 1.5 seconds into
+   * a test.
+   */
   private static final long FIRST_NANOS = Long.MAX_VALUE - 1_500 * MILLI;
 
   private record Run(String job, long started, long scheduled) {}
@@ -151,8 +154,8 @@ class TimetableTest {
   }
 
   /**
-   * Begins a leadership that was gained at the time {@code gained}, and whose read of the records
-   * ends now.
+   * Simulates a leadership that began at the time {@code gained}. The leader finishes reading the
+   * job records at the current time.
    */
   private void leadSince(long gained) {
     timetable.lead(++term, nanos(gained), now());
@@ -167,7 +170,10 @@ class TimetableTest {
     pollAt = time;
   }
 
-  /** Simulates a new process, which has the records but neither the jobs nor the runs. */
+  /**
+   * Simulates a crash and restart. The job records survive, but the registered jobs and the runs in
+   * progress are lost.
+   */
   private void crash() {
     ends.clear();
     timetable = newTimetable();
@@ -216,7 +222,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("The timetable starts each of 1,000 jobs at its tick")
+  @DisplayName("The timetable starts each of 1,000 jobs at its scheduled time")
   void manyJobs() {
     IntStream.range(0, 1_000).forEach(job -> add("job-" + job, every(1_000 + job), 5));
     lead();
@@ -228,8 +234,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A leader does not catch up a tick from before the job's registration, or a tick that it has"
-          + " already run")
+      "A new leader does not start a run that was due before the job was registered, or a run that"
+          + " has already happened")
   void catchesUpNothingElse() {
     passTo(1_100);
     add("job", every(1_000), 5);
@@ -265,8 +271,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A due tick waits for a manual run of its job to end, and further manual runs are refused"
-          + " meanwhile")
+      "A scheduled run waits until a manual run of the same job has ended, and takes precedence"
+          + " over further manual runs")
   void tickWinsAgainstCalls() {
     add("job", every(1_000), 5);
     lead();
@@ -286,7 +292,8 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("The ticks that pass while a job runs are merged into one later run")
+  @DisplayName(
+      "All runs that become due while the job is still running are merged into one later run")
   void neverOverlaps() {
     add("slow", every(1_000), 2_500);
     lead();
@@ -298,8 +305,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "When the clock jumps a year ahead, a job does not run the skipped ticks, and it continues"
-          + " when the clock is corrected")
+      "A job does not catch up on skipped runs when the clock jumps a year ahead, and keeps"
+          + " running when the clock is corrected")
   void clockSetAhead() {
     AtomicInteger calls = new AtomicInteger();
     add("job", seconds(calls), 5);
@@ -315,7 +322,8 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("A leader hands over immediately if no job is running and no tick is near")
+  @DisplayName(
+      "A leader hands over immediately if no job is running and no scheduled run is imminent")
   void handsOverAtOnce() {
     add("job", every(2_000), 5);
     add("poller", delayed(0), 10);
@@ -363,8 +371,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A run is reported as stuck when it exceeds 20 s, its job's period, and five times the"
-          + " duration of earlier runs")
+      "A job run is reported as stuck once it has exceeded 20 s, the period of the job, and five"
+          + " times the duration of earlier runs")
   void stuck() {
     add("quick", every(1_000), 5);
     add("slow", delayed(1_000), 9_000);
@@ -384,8 +392,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A job that is registered again starts as soon as the run of its previous registration has"
-          + " ended")
+      "A fixed-delay job that is removed and registered again during a run starts again as soon as"
+          + " that run has ended")
   void registeredAgain() {
     add("poller", delayed(60_000), 100);
     lead();
@@ -416,8 +424,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A new leader runs the latest missed tick, even if the tick preceded its own start and"
-          + " reading the records was slow")
+      "A new leader catches up on the latest missed run, even if the run was due before the"
+          + " leader's process started")
   void catchesUp() {
     add("job", every(1_000), 5);
     lead();
@@ -436,8 +444,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "After a job's schedule has changed, a leader runs no tick from before the new schedule was"
-          + " registered")
+      "After a job's schedule has changed, a leader does not catch up on runs that were due before"
+          + " the new schedule was registered")
   void changedSchedule() {
     add("job", every(10_000), 5);
     lead();
@@ -456,7 +464,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "If reading the job records never ends, the leader reports a stall and can still hand over")
+      "If a leader cannot finish reading the job records, it reports that its jobs are stalled,"
+          + " and can still hand over")
   void stalledRead() {
     add("job", every(1_000), 5);
     add("poller", delayed(1_000), 5);
@@ -476,8 +485,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName(
-      "A job that is registered again after its registration was closed is treated as a new job")
+  @DisplayName("A job that is closed and later registered again is treated as a new job")
   void closedAndRegistered() {
     Schedule repeated = every(10_000).atLeastOnceWithin(Duration.ofSeconds(5));
     time = 6_000;
@@ -498,8 +506,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A leader logs the reason when atLeastOnceWithin makes it run a tick from before the job's"
-          + " registration")
+      "A leader logs the reason when it starts a run that was due before the job was registered,"
+          + " as atLeastOnceWithin() requires")
   void tickWithoutRecord() {
     time = 12_000;
     add("plain", every(10_000), 5);
@@ -516,7 +524,9 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("If a job is registered long after the leadership began, only its latest tick runs")
+  @DisplayName(
+      "If a job is registered long after the leadership began, the leader catches up on only the"
+          + " latest missed run")
   void registeredLate() {
     time = 8_300;
     add("job", every(4_000).atLeastOnceWithin(Duration.ofHours(1)), 5);
@@ -529,8 +539,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A leader that is in doubt about the records passes the doubt on to later leaders, even for"
-          + " a job that it does not have")
+      "A leader with possibly incomplete job records makes later leaders skip the uncertain runs,"
+          + " even of jobs that it has not registered")
   void doubtAboutOtherJob() {
     add("other", every(1_000), 5);
     lead();
@@ -542,7 +552,7 @@ class TimetableTest {
     lead();
     passTo(1_600);
     assertEquals(List.of("other"), listedByMemberWithoutJobs());
-    // A leader of preview 7 reads only the job's own record.
+    // The job's own record must be updated, because a leader of preview 7 reads no other record.
     assertEquals(Instant.ofEpochMilli(1_500), store.find("other").orElseThrow().plan().covered());
 
     add("other", every(1_000), 5);
@@ -555,8 +565,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "With atLeastOnceWithin, a leader runs a tick that is in doubt, even if the job is"
-          + " registered late")
+      "With atLeastOnceWithin(), a leader starts a run that may already have happened, even if the"
+          + " job is registered late")
   void doubtAboutLateJob() {
     Schedule schedule = every(10_000).atLeastOnceWithin(Duration.ofSeconds(9));
     time = 9_500;
@@ -577,8 +587,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A leader does not catch up a tick that passed under a leader without the job, except for"
-          + " atLeastOnceWithin")
+      "A run that was due while the leader had not registered the job is skipped, unless the job"
+          + " uses atLeastOnceWithin()")
   void switchedOff() {
     Schedule repeated = every(10_000).atLeastOnceWithin(Duration.ofSeconds(5));
     time = 6_000;
@@ -603,8 +613,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A new leader runs a missed tick if the job is registered within five seconds of the start"
-          + " of its leadership")
+      "A new leader catches up on a missed run if the job is registered within five seconds after"
+          + " the leadership began")
   void registeredSoonAfterGain() {
     add("job", every(10_000), 5);
     lead();
@@ -621,7 +631,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A follower warns once about a job that is overdue because the leader does not have the job")
+      "A follower logs a single warning when a job is overdue because the job is not registered on"
+          + " the leader")
   void leaderLacksJob() {
     add("job", every(3_000), 5);
     Members led = new Members("a", 1, Optional.of("b"), TestRecords.voters(1, "a", "b"));
@@ -642,8 +653,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "If a changed schedule makes a past tick due, the leader logs a warning with the old and the"
-          + " new next tick")
+      "If a schedule change moves a job's next run into the past, the leader logs a warning with"
+          + " the old and the new time")
   void otherZone() {
     LocalTime daily = LocalTime.of(0, 0, 1);
     add("job", Schedule.daily(daily, ZoneOffset.UTC), 5);
@@ -666,8 +677,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A leader does not overwrite a possibly outdated job record before it records that it is in"
-          + " doubt")
+      "A new leader does not overwrite a possibly outdated job record before it has recorded which"
+          + " runs are uncertain")
   void doubtWithoutLeadership() {
     add("job", every(1_000), 800);
     lead();
@@ -691,8 +702,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A job with a fixed delay stays listed after a crash during its run, even if the new leader"
-          + " does not have the job")
+      "A fixed-delay job stays in the list of jobs after a crash during its run, even if the job"
+          + " is not registered on the new leader")
   void pollerOfAnotherVersion() {
     time = 1_000;
     add("poller", delayed(100), 500);
@@ -755,8 +766,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "With atLeastOnceWithin, a tick is repeated after any number of interrupts, but not after"
-          + " three crashes")
+      "With atLeastOnceWithin(), a run is repeated after any number of interrupts, but is"
+          + " abandoned after three crashes")
   void atLeastOnce() {
     Schedule schedule = every(60_000).atLeastOnceWithin(Duration.ofSeconds(30));
     time = 60_001;
@@ -779,7 +790,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("A leader does not repeat ticks that it has already run when its clock is set back")
+  @DisplayName("A leader does not repeat completed runs when its clock is set back")
   void clockSetBack() {
     add("job", every(20_000), 5);
     lead();
@@ -792,7 +803,8 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("A job continues immediately after a leader whose clock was a year ahead")
+  @DisplayName(
+      "A new leader runs a job on schedule even if the previous leader's clock was a year ahead")
   void recordFromWrongClock() {
     wallOffset = YEAR;
     add("job", every(1_000), 5);
@@ -811,7 +823,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A new leader does not wait for the unfinished tick of a leader whose clock was a year ahead")
+      "A new leader runs a job on schedule even if a previous leader, whose clock was a year"
+          + " ahead, left a run unfinished")
   void openTickFromWrongClock() {
     Schedule schedule = every(1_000).atLeastOnceWithin(Duration.ofMillis(100));
     wallOffset = YEAR;
@@ -830,7 +843,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "While a hand-over waits for a run, the leader starts only jobs that are known to be short")
+      "While a hand-over waits for a running job, the leader starts only jobs that are known to be"
+          + " short")
   void continuesInAHandOver() {
     add("report", every(20_000), 9_000);
     add("cleanup", every(2_000), 50);
@@ -852,7 +866,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "Jobs that run continuously, with a fixed delay or with ticks, do not prolong a hand-over")
+      "Jobs that run back to back, whether periodic or with a fixed delay, do not prolong a"
+          + " hand-over")
   void busyJobs() {
     add("first", delayed(0), 100);
     add("second", delayed(0), 130);
@@ -867,7 +882,8 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("Short jobs keep running for as long as a task delays the hand-over")
+  @DisplayName(
+      "Short jobs keep running on schedule while a hand-over waits for a leadership task to end")
   void waitsForTasks() {
     add("job", every(1_000), 5);
     lead();
@@ -884,7 +900,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("Only a job with at least an hour between its ticks logs its start and its end")
+  @DisplayName("The start and end of a run are logged only for jobs that run at most once an hour")
   void logsInfrequentRuns() {
     wallOffset = 3_600_000 - 10;
     add("hourly", every(3_600_000), 1_500);
@@ -901,7 +917,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("The starts and ends of at most 200 runs a second are logged")
+  @DisplayName("A leader logs the start and end of at most 200 job runs per second")
   void limitsLoggedRuns() {
     wallOffset = 3_600_000 - 10;
     IntStream.range(0, 300).forEach(job -> add("job-" + job, every(3_600_000), 5));
@@ -919,7 +935,7 @@ class TimetableTest {
     "1000, 12000, 'not repeated, because the tick is older'",
     "60000, 21000, 'not repeated, because a later tick'"
   })
-  @DisplayName("The warning about an unfinished run says whether the run will be repeated")
+  @DisplayName("The warning about an unfinished job run states whether the run will be repeated")
   void announcesRepetition(long window, long failoverAt, String expected) {
     time = 9_500;
     Schedule schedule =

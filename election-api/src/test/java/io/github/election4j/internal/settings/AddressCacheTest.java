@@ -34,8 +34,8 @@ class AddressCacheTest {
     "2147483647, , 2147483647, , 4294967294, 4294967294"
   })
   @DisplayName(
-      "AddressCache computes the DNS cache time as the JDK does, and the longest time if"
-          + " properties were set too late")
+      "AddressCache computes the JDK's DNS cache time from the properties, and the worst case if"
+          + " the properties were set too late")
   void ages(
       String ttl, String systemTtl, String stale, String systemStale, long stated, long longest) {
     Map<String, String> security = new HashMap<>();

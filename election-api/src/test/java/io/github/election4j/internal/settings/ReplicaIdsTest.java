@@ -26,7 +26,7 @@ class ReplicaIdsTest {
         "10.0.0.1:7400"
       })
   @DisplayName(
-      "ReplicaIds.asAddresses replaces each replica id in a message with the replica's address")
+      "ReplicaIds.asAddresses() replaces each replica id in a message with the replica's address")
   void showsAddresses(String address) {
     String text = "member=%1$s follows '%1$s'. Voters: %1$s,%1$s.";
 
@@ -36,7 +36,7 @@ class ReplicaIdsTest {
   }
 
   @Test
-  @DisplayName("ReplicaIds.asAddresses keeps an id that only resembles a replica id")
+  @DisplayName("ReplicaIds.asAddresses() does not change a string that only resembles a replica id")
   void keepsOtherIds() {
     assertEquals("fd09::11-:7400-00000000", ReplicaIds.asAddresses("fd09::11-:7400-00000000"));
   }

@@ -36,8 +36,9 @@ class ReplicaListRulesTest {
   private final AtomicLong now = new AtomicLong();
 
   /**
-   * The rules wait in real time until a lookup is two seconds old, and a stall of the machine can
-   * last that long. This clock goes back a minute at each reading, so that the rules wait longer.
+   * {@code ReplicaListRules} waits in real time until a lookup is two seconds old, and an
+   * overloaded machine can stall for that long. To extend the wait, this clock goes back by a
+   * minute each time it is read.
    */
   private HostLookups lookups =
       new HostLookups(this::resolve, () -> now.addAndGet(-Await.TIMEOUT.toNanos()));
@@ -81,8 +82,8 @@ class ReplicaListRulesTest {
     "report.example., report"
   })
   @DisplayName(
-      "A replica list that is only the machine's host name is refused in any spelling, even on"
-          + " loopback")
+      "A replica list that consists only of the machine's own host name is refused in any"
+          + " spelling, even if loopback is allowed")
   void ownHostName(String name, String ofMachine) {
     hostName = ofMachine;
 
@@ -98,7 +99,8 @@ class ReplicaListRulesTest {
     "localhost, localhost"
   })
   @DisplayName(
-      "A replica list may be localhost, or a name that only resembles the machine's host name")
+      "A replica list is accepted if it is 'localhost', or a name that only resembles the"
+          + " machine's own host name")
   void otherName(String name, String ofMachine) {
     hostName = ofMachine;
 
@@ -107,8 +109,8 @@ class ReplicaListRulesTest {
 
   @Test
   @DisplayName(
-      "A replica list whose name resolves to a single loopback address is refused, unless the user"
-          + " has chosen loopback")
+      "A replica list whose DNS name resolves to a single loopback address is refused, unless the"
+          + " user has chosen loopback")
   void singleLoopback() {
     publish("proxy", "127.255.0.1", "2001:db8::1");
     publish("several", "127.0.0.1", "127.0.0.2");
@@ -122,8 +124,8 @@ class ReplicaListRulesTest {
 
   @Test
   @DisplayName(
-      "A replica list is refused if its name begins to resolve to a single loopback address after"
-          + " the start")
+      "A replica list is refused if its DNS name changes to a single loopback address after the"
+          + " replica has started")
   void laterLoopback() {
     ReplicaListRules rules = rules("proxy:1");
 
@@ -134,7 +136,9 @@ class ReplicaListRulesTest {
   }
 
   @Test
-  @DisplayName("A fixed replica list is refused if one of its names has several addresses")
+  @DisplayName(
+      "A fixed replica list is refused if one of its host names resolves to several addresses of"
+          + " the same IP version")
   void severalAddresses() {
     publish("east", "192.0.2.1", "192.0.2.2");
     publish("six", "2001:db8::1", "2001:db8::2");
@@ -148,7 +152,8 @@ class ReplicaListRulesTest {
 
   @Test
   @DisplayName(
-      "A fixed replica list is refused only for as long as one of its names has a second address")
+      "A fixed replica list is refused only while one of its host names resolves to more than one"
+          + " address")
   void laterSecondAddress() {
     lookups = new HostLookups(this::resolve, now::get);
     publish("east", "192.0.2.1");
@@ -163,8 +168,8 @@ class ReplicaListRulesTest {
   }
 
   /**
-   * Each poll advances the clock, because a lookup that was already running returns the old
-   * addresses.
+   * Advances the clock before each check to trigger a new lookup, because a lookup that was already
+   * running returns the old addresses.
    */
   private Optional<String> faultASecondLater(ReplicaListRules rules) {
     now.addAndGet(Duration.ofSeconds(1).toNanos());
@@ -173,8 +178,7 @@ class ReplicaListRulesTest {
 
   @Test
   @DisplayName(
-      "While the name service hangs, a fixed replica list is accepted and the lookup is not"
-          + " repeated")
+      "While a DNS lookup hangs, a fixed replica list is accepted and no second lookup is started")
   void hangingNameService() {
     CompletableFuture<List<InetAddress>> answer = new CompletableFuture<>();
     AtomicInteger queries = new AtomicInteger();
@@ -208,7 +212,7 @@ class ReplicaListRulesTest {
         "app1:1,192.0.2.1:1",
         "app1:1,app1.example:1"
       })
-  @DisplayName("A replica list with two spellings of one address is refused")
+  @DisplayName("A replica list that contains the same address in two spellings is refused")
   void twoSpellings(String list) {
     publish("app1", "192.0.2.1");
     publish("app1.example", "192.0.2.1");
@@ -220,8 +224,8 @@ class ReplicaListRulesTest {
   @ValueSource(
       strings = {"localhost:1,127.0.0.1:2", "app1:1,app1.example:1", "app1:1,moved:1", "a,b"})
   @DisplayName(
-      "A replica list may contain different ports or machines, and unrelated names that resolve to"
-          + " the same address")
+      "A replica list is accepted if its entries differ in port or IP address, or are unrelated"
+          + " host names with the same IP address")
   void differentAddresses(String list) {
     publish("app1", "192.0.2.1");
     publish("moved", "192.0.2.1");
@@ -232,8 +236,8 @@ class ReplicaListRulesTest {
 
   @Test
   @DisplayName(
-      "If the check of a replica list finds an error, members() throws an exception with that"
-          + " error")
+      "ReplicaList.members() throws an exception with the error message if the list fails its"
+          + " validation")
   void checkedList() {
     ReplicaList list = ReplicaList.parse("b:1,a:1");
     ReplicaList wrong = list.checkedBy(listed -> Optional.of("wrong")).withStaleness(Duration.ZERO);
@@ -243,7 +247,9 @@ class ReplicaListRulesTest {
   }
 
   @Test
-  @DisplayName("unresolvedNames returns each host of a replica list that cannot be resolved")
+  @DisplayName(
+      "ReplicaListRules.unresolvedNames() returns each host of a replica list that cannot be"
+          + " resolved")
   void unresolved() {
     publish("app1", "192.0.2.1");
 
