@@ -39,8 +39,9 @@ public final class Main {
   }
 
   /**
-   * Returns the subcommands that the first argument can select. Probes run often, so the frequently
-   * used subcommands are created without loading the others.
+   * Returns the subcommands that the first command-line argument, {@code word}, can select. A
+   * frequently used subcommand is created without loading the classes of the others, because health
+   * probes start this command often.
    */
   private static List<Subcommand> subcommands(String word) {
     return switch (word) {
@@ -54,7 +55,8 @@ public final class Main {
 
   public static void main(String[] words) throws InterruptedException {
     Terminal terminal = Terminal.ofProcess();
-    // Loggers and the JDK write to System.err from threads that must not block on a full pipe.
+    // Make System.err non-blocking, because loggers and the JDK write to it from threads that must
+    // not block on a full pipe.
     System.setErr(terminal.messageStream());
     List<Subcommand> subcommands = subcommands(words.length == 0 ? "" : words[0]);
     System.exit(new CommandLine(subcommands, terminal, System.getenv()).run(List.of(words)));

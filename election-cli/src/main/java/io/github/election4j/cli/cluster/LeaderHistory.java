@@ -23,7 +23,7 @@ public final class LeaderHistory {
   public record Tenure(String group, String leader, long term, Instant since) {}
 
   /**
-   * The leaderships that followed the kill of a leader.
+   * A failover: the leadership of a killed leader, and the leaderships that followed it.
    *
    * @param endedAt the time of the kill, or the earlier time at which the leader reported the loss
    *     of its leadership
@@ -77,20 +77,23 @@ public final class LeaderHistory {
   }
 
   /**
-   * Records that a member's process has ended, so that the member no longer counts as a leader or
-   * follower.
+   * Records that a member's process has ended, so that the member is no longer considered a leader
+   * or follower.
    */
   void forget(String member) {
     lastEvents.remove(member);
     endTenureOf(member);
   }
 
-  /** Whether a member has reported an event since its last start. */
+  /** Returns whether a member has reported an event since its last start. */
   public boolean knows(String member) {
     return lastEvents.containsKey(member);
   }
 
-  /** Returns the number of running members whose latest event has the role leader or follower. */
+  /**
+   * Returns the number of running members whose role, according to their latest event, is leader or
+   * follower.
+   */
   public long voters() {
     return lastEvents.values().stream()
         .filter(last -> Set.of("leader", "follower").contains(last.role()))
@@ -109,7 +112,7 @@ public final class LeaderHistory {
     return tenures.reversed().stream().filter(tenure -> tenure.leader().equals(member)).findFirst();
   }
 
-  /** The number of leaderships that have ended, for any reason. */
+  /** Returns the number of leaderships that have ended, for any reason. */
   public int ended() {
     return tenures.size() - (current.isPresent() ? 1 : 0);
   }

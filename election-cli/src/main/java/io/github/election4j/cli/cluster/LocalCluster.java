@@ -74,7 +74,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Like the other constructor, but uses {@code name} instead of {@link #GROUP}. If {@code
+   * Creates a cluster whose first group is called {@code name} instead of {@link #GROUP}. If {@code
    * replicas} is true, the members are replicas instead of persistent members.
    */
   public LocalCluster(
@@ -186,7 +186,10 @@ public final class LocalCluster implements AutoCloseable {
     return Optional.ofNullable(running.remove(id)).orElseThrow();
   }
 
-  /** Kills a member's process by SIGKILL. All its events are read before this method returns. */
+  /**
+   * Kills a member's process with SIGKILL. All events that the process has printed are read before
+   * this method returns.
+   */
   public void kill(String id) throws IOException, InterruptedException {
     Process process = release(id).destroyForcibly();
     if (!takeUntil(() -> !history(name).knows(id), EXIT_TIMEOUT)) {
@@ -259,7 +262,7 @@ public final class LocalCluster implements AutoCloseable {
         Files.deleteIfExists(file);
       }
     } catch (IOException leftBehind) {
-      // The operating system cleans its temporary directory.
+      // Ignore the failure, because the operating system eventually cleans its temporary directory.
     }
   }
 

@@ -20,8 +20,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The parsed options of a subcommand. An invalid value causes a {@link UsageException} immediately,
- * or, after {@link #collectFaults}, is reported together with all other errors.
+ * The parsed options of a subcommand. By default, reading an invalid value throws a {@link
+ * UsageException} immediately. After {@link #collectFaults} has been called, the errors are
+ * collected and reported together.
  */
 public final class Arguments {
 
@@ -42,7 +43,8 @@ public final class Arguments {
   }
 
   /**
-   * Where an option was set: its name in that source, and the file and line if it came from a file.
+   * Describes where an option was set: the name under which it was given and, if it came from a
+   * file, the file name and line number.
    */
   public record Source(String file, int line, String name) {
 
@@ -94,7 +96,10 @@ public final class Arguments {
     warnings = receiver;
   }
 
-  /** Reports a valid value that is probably a mistake. */
+  /**
+   * Prints a warning about a value that is valid but probably a mistake. Each distinct warning is
+   * printed only once.
+   */
   public void warn(String warning) {
     if (warned.add(warning)) {
       warnings.accept(warning);
@@ -137,8 +142,8 @@ public final class Arguments {
   }
 
   /**
-   * Returns where an option was set. If the option is not set, the source has the option's
-   * command-line name.
+   * Returns where an option was set. For an option that is not set, returns a source with the
+   * option's command-line name, such as {@code --group}.
    */
   public Source source(String name) {
     return find(name).map(Given::source).orElse(Source.of("--" + name));
@@ -218,8 +223,8 @@ public final class Arguments {
   }
 
   /**
-   * Returns the options as a source for the library's property parsers. Their errors are collected
-   * instead of thrown.
+   * Returns the options as a source for the library's property parsers. Errors that the parsers
+   * report are collected instead of thrown.
    */
   public PropertySource properties() {
     return new OptionProperties(this, fault -> collect(new UsageException(fault)));

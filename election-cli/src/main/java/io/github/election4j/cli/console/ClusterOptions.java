@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 public final class ClusterOptions {
 
   /**
-   * The most groups for one command. The maximum heap of the runtime image is sized for this
-   * number.
+   * The maximum number of groups for one command. The heap limit of the runtime image is sized for
+   * this number.
    */
   public static final int MAX_GROUPS = 10_000;
 
@@ -61,8 +61,9 @@ public final class ClusterOptions {
   }
 
   /**
-   * Removes cluster options from the environment if the command line specifies the cluster in
-   * another way. For example, {@code --replicas} overrides {@code ELECTION_MEMBERS}.
+   * Discards the cluster options that were set by environment variables if the command line
+   * specifies the cluster in another way. For example, {@code --replicas} overrides {@code
+   * ELECTION_MEMBERS}.
    */
   static void dropOverriddenCluster(Arguments arguments) {
     Predicate<String> typed =
@@ -96,7 +97,8 @@ public final class ClusterOptions {
 
   /**
    * Returns the values of {@code --group} without duplicates, or an empty list if the option is not
-   * set. Blocks while it checks for files with the same names.
+   * set. Warns if a value is also the name of a file, because the user may have meant {@code
+   * --groups}. This check blocks on the file system.
    */
   private static List<String> namedGroups(Arguments arguments) throws UsageException {
     if (arguments.isRefused("group")) {
@@ -106,8 +108,8 @@ public final class ClusterOptions {
     requireFew(arguments.source("group").toString(), groups);
     for (String group : groups) {
       File file = new File(group);
-      // Groups are often named after their program, so an executable without an extension causes no
-      // warning.
+      // Do not warn about an executable without an extension, because groups are often named after
+      // their program.
       if (file.isFile() && (group.contains(".") || !file.canExecute())) {
         arguments.warn(
             "%s is '%s', and a file of this name exists; to read the groups from it, use --groups"
@@ -131,7 +133,8 @@ public final class ClusterOptions {
    */
   static void dropUnusedVariable(Arguments arguments) {
     if (arguments.has("groups") && arguments.source("group").name().equals("ELECTION_GROUP")) {
-      // All other environment variables override the configuration file, so warn of this exception.
+      // Warn if "groups" comes from the configuration file, because environment variables normally
+      // override that file.
       if (arguments.source("groups").line() > 0) {
         arguments.warn(
             "%s is given, so ELECTION_GROUP (%s) is not used"
@@ -156,7 +159,8 @@ public final class ClusterOptions {
 
   private static ReplicaList replicaList(String text, TransportProvider transport) {
     try {
-      // A client never bootstraps a cluster, so a trailing comma after a single entry is harmless.
+      // Accept a trailing comma after a single entry. A truncated list is harmless here, because a
+      // client never bootstraps a cluster.
       ReplicaList list = ReplicaList.parse(String.join(",", WrittenList.entries(text)));
 
       if (list.entries().stream().allMatch(entry -> transport.addressFault(entry).isEmpty())) {
@@ -203,8 +207,8 @@ public final class ClusterOptions {
   }
 
   /**
-   * Rejects wildcard addresses such as 0.0.0.0, with which each member would connect to its own
-   * machine.
+   * Rejects wildcard addresses such as 0.0.0.0, because a member that connects to such an address
+   * would reach its own machine.
    */
   public static void requireReachable(String what, List<Member> members) throws UsageException {
     asMembers(what, List.of()).read(source -> ElectionProperties.checkReachable(source, members));

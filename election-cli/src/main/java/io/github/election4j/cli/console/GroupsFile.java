@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 
 /**
  * Reads a file that contains one group name per line, or a single list of names. An ambiguous line
- * is rejected, because each name starts an election that remains in the state directory.
+ * is rejected, because a misread name would start an election whose state then remains in the state
+ * directory.
  */
 final class GroupsFile {
 
@@ -52,7 +53,10 @@ final class GroupsFile {
 
   private GroupsFile() {}
 
-  /** Returns the group names in the order of the file, including duplicates. Blocks. */
+  /**
+   * Returns the group names in the order of the file, including duplicates. Blocks while it reads
+   * the file.
+   */
   static List<String> read(Source option, Path file, Consumer<String> warnings)
       throws UsageException {
     List<Row> rows = rows(TextFile.lines(option, file, EXPECTED));

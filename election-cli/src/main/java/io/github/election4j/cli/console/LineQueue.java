@@ -25,7 +25,8 @@ import java.util.function.LongFunction;
 public final class LineQueue {
 
   /**
-   * The queue length at which {@link #offer} drops lines. {@link #print} may exceed this length.
+   * The queue length at which {@link #offer} starts to drop lines. {@link #print} never drops
+   * lines, so the queue can grow beyond this length.
    */
   static final int CAPACITY = 1_024;
 
@@ -52,14 +53,21 @@ public final class LineQueue {
     }
   }
 
-  /** The stream must be unbuffered, and only this queue may write to it. */
+  /**
+   * Creates a queue and starts its writer thread. The stream must be unbuffered, and only this
+   * queue may write to it.
+   */
   public LineQueue(String name, OutputStream stream) {
     this.stream = stream;
-    // Start the thread now, because that may be impossible by the time of the first line.
+    // Start the thread now, because the system may be unable to start a thread later, when the
+    // first line is added.
     Thread.ofPlatform().daemon().name(name).start(this::writeAll);
   }
 
-  /** Adds text that is never dropped. It may have several lines, which stay together. */
+  /**
+   * Adds text that is never dropped, even if the queue is full. If the text has several lines, they
+   * are written together.
+   */
   public void print(String line) {
     add(line, Optional.empty());
   }
@@ -120,7 +128,8 @@ public final class LineQueue {
         stream.write((next.text.apply(next.missing) + "\n").getBytes(StandardCharsets.UTF_8));
         stream.flush();
       } catch (IOException | RuntimeException | Error lineIsLost) {
-        // The thread must survive: the next line may succeed, for example with more free memory.
+        // Keep the thread running, because writing the next line may succeed, for example once
+        // memory has been freed.
       }
     }
   }

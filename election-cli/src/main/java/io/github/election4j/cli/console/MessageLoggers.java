@@ -13,7 +13,8 @@ import java.util.ResourceBundle;
 
 /**
  * Writes the library's warnings, and the INFO messages of the core, to standard error. INFO
- * messages that only repeat an event are omitted, because the core logs them to a child logger.
+ * messages that only repeat an event are omitted: the core logs those messages to a child logger,
+ * for which only warnings are enabled.
  */
 public final class MessageLoggers extends System.LoggerFinder {
 

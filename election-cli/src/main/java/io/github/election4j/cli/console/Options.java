@@ -105,12 +105,18 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
     return new Options(Stream.concat(all.stream(), added).toList(), takesWords, takesProgram);
   }
 
-  /** Returns options that also accept positional arguments, anywhere on the command line. */
+  /**
+   * Returns a copy of these options that also accepts positional arguments anywhere on the command
+   * line.
+   */
   public Options words() {
     return new Options(all, true, takesProgram);
   }
 
-  /** Returns options that also accept the command line of another program after {@code --}. */
+  /**
+   * Returns a copy of these options that also accepts the command line of another program after
+   * {@code --}.
+   */
   public Options program() {
     return new Options(all, takesWords, true);
   }
@@ -148,7 +154,8 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
   void warnOfUnreadVariables(Map<String, String> environment, Arguments arguments) {
     for (Option option : all) {
       String variable = "ELECTION_" + option.name.toUpperCase(Locale.ROOT).replace('-', '_');
-      // ELECTION_ID is exempt: the command sets it for its program, which may run the command too.
+      // ELECTION_ID is exempt, because "election run" sets it for the leader's program, and that
+      // program may itself invoke this command.
       if (!environment.getOrDefault(variable, "").isBlank()
           && !variable.equals(option.variable)
           && !variable.equals("ELECTION_ID")

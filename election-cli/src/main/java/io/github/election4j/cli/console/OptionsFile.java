@@ -30,7 +30,7 @@ public final class OptionsFile {
   private static final Pattern OTHER_FORMAT = Pattern.compile("-|---|[\\[\\]{}\"<].*");
 
   /**
-   * A key that matches this pattern is assumed not to be a secret, so it may appear in messages.
+   * Matches keys that are assumed not to be secrets, and may therefore be quoted in error messages.
    */
   private static final Pattern PLAIN_KEY = Pattern.compile("[-A-Za-z._]{1,40}");
 
@@ -51,7 +51,7 @@ public final class OptionsFile {
 
   /**
    * Adds the options in the file to {@code arguments}. Options that are already set take
-   * precedence. Blocks.
+   * precedence. Blocks while it reads the file.
    */
   public static void read(Path file, Options options, Arguments arguments) throws UsageException {
     List<String> text = TextFile.lines(arguments.source("config"), file, "a properties file");
@@ -148,8 +148,8 @@ public final class OptionsFile {
             "%s ends with a backslash, so the next line (%s) becomes part of its value; remove the backslash"
                 .formatted(source, other.group(1)));
       }
-      // A missing comma must be detected here, because two joined names form a valid name. The
-      // parsers of other lists reject joined items themselves.
+      // Detect a missing comma here, because two concatenated names would be accepted as one valid
+      // name. For other lists, the parser rejects concatenated items.
       if (option.placeholder().equals("NAME") && option.repeatable() && !last.isEmpty()) {
         return Optional.of(
             "%s joins %s and %s of the next line; expected commas between names, also before a \\"

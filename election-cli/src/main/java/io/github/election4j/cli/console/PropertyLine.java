@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
  * @param number the line on which the entry begins
  * @param parts the part of the value on each line, with its escapes but without the continuation
  *     backslash
- * @param blankAfterBackslash the first line with white space after a continuation backslash, or 0
+ * @param blankAfterBackslash the number of the first line with white space after a continuation
+ *     backslash, or 0 if there is no such line
  */
 record PropertyLine(int number, String key, List<String> parts, int blankAfterBackslash) {
 

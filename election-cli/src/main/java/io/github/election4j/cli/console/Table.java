@@ -21,16 +21,24 @@ public final class Table {
   private static final String GAP = "  ";
   private static final int WIDTH = 80;
 
-  /** Text with a larger indent is not wrapped, because too little width would remain. */
+  /**
+   * The maximum indent of wrapped text. Text with a larger indent is not wrapped, because the
+   * remaining width would be too small.
+   */
   private static final int RIGHTMOST_INDENT = 56;
 
-  /** Temporarily replaces a space at which a line must not be wrapped. */
+  /**
+   * A no-break space, which temporarily replaces each space at which a line must not be wrapped.
+   */
   private static final char TOGETHER = '\u00a0';
 
   /** Matches a term and the two or more spaces before its description, as in a glossary. */
   private static final Pattern TERM = Pattern.compile(" *\\S+(?: \\S+)* {2,}(?=\\S)");
 
-  /** Parts of a synopsis that stay on one line: an option with its value, and text in brackets. */
+  /**
+   * Matches the parts of a synopsis that must stay on one line: an option with its value, or text
+   * in brackets.
+   */
   private static final Pattern UNIT = Pattern.compile("\\[[^\\[\\]]*]|-{1,2}[\\w-]+ [A-Z][^ ]*");
 
   private final List<List<String>> rows = new ArrayList<>();
@@ -92,7 +100,9 @@ public final class Table {
     return text.append(rest).toString();
   }
 
-  /** Wraps a synopsis, but neither between an option and its value nor within brackets. */
+  /**
+   * Wraps a synopsis without breaking the line inside brackets or between an option and its value.
+   */
   static String fitSynopsis(String line) {
     String whole =
         UNIT.matcher(line)

@@ -67,7 +67,7 @@ public final class Terminal {
     }
   }
 
-  /** Whether results go to a terminal on which a page can be redrawn in place. */
+  /** Returns whether standard output is a terminal on which a page can be redrawn in place. */
   // Since Java 22, the default console may exist even without a terminal, so this method selects
   // the console of java.base.
   @SuppressWarnings("SystemConsoleNull")
@@ -94,8 +94,8 @@ public final class Terminal {
   }
 
   /**
-   * Returns the queue of standard error, for callers that must keep their lines out of a program's
-   * standard output.
+   * Returns the queue that writes to standard error. Callers use it to keep their lines separate
+   * from the standard output of the leader's program.
    */
   public LineQueue messageQueue() {
     return messages;
@@ -106,8 +106,8 @@ public final class Terminal {
   }
 
   /**
-   * Returns a non-blocking replacement for {@link System#err}, to which the JDK also writes from
-   * threads that must not block.
+   * Returns a non-blocking replacement for {@link System#err}. The replacement is needed because
+   * the JDK itself may write to {@code System.err} from threads that must not block.
    */
   public PrintStream messageStream() {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -115,7 +115,8 @@ public final class Terminal {
         new OutputStream() {
           @Override
           public void write(int oneByte) {
-            // Drop the carriage return of println on Windows, which the queue would print as '?'.
+            // Drop the carriage return that println() writes on Windows, because the queue would
+            // print it as '?'.
             if (oneByte != '\n' && oneByte != '\r') {
               line.write(oneByte);
             }

@@ -18,8 +18,8 @@ import java.util.List;
 final class TextFile {
 
   /**
-   * The most errors that are listed for a file. A file with more errors is probably the wrong kind
-   * of file, and may contain secrets.
+   * The maximum number of errors that are listed for a file. A file with more errors is probably
+   * the wrong kind of file, and may contain secrets that must not be printed.
    */
   static final int MAX_FAULTS = 5;
 
@@ -28,7 +28,10 @@ final class TextFile {
 
   private TextFile() {}
 
-  /** Reads the lines of a file. Only CR and LF are treated as line terminators. Blocks. */
+  /**
+   * Reads the lines of a file. Only CR and LF are treated as line terminators. Blocks on the file
+   * system.
+   */
   static List<String> lines(Source option, Path file, String expected) throws UsageException {
     String fault;
     try (InputStream in = Files.newInputStream(file)) {

@@ -20,7 +20,7 @@ public final class Timestamps {
   private Timestamps() {}
 
   public static String text(Instant moment) {
-    // Adding one nanosecond forces toString to print all fractional digits.
+    // Adding one nanosecond forces toString() to print all fractional digits.
     Instant odd = moment.truncatedTo(ChronoUnit.MICROS).plusNanos(1);
     return LocalDateTime.ofInstant(odd, ZoneOffset.UTC).toString().substring(0, 26) + "Z";
   }
@@ -28,12 +28,13 @@ public final class Timestamps {
   public static Instant parse(String text) {
     try {
       Instant moment = Instant.parse(text);
-      // A year before 0 or after 9999 begins with a sign, and does not sort as text.
+      // Reject years before 0 and after 9999, because they begin with a sign and would not sort
+      // correctly as strings.
       if (text(moment).equals(text) && Character.isDigit(text.charAt(0))) {
         return moment;
       }
     } catch (DateTimeException noMoment) {
-      // The exception below describes the expected format.
+      // Fall through to the exception below, which describes the expected format.
     }
     throw new IllegalArgumentException(
         "'%s' is not a timestamp; expected one such as 2026-01-31T09:05:00.000125Z"

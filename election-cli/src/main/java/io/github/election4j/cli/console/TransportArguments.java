@@ -19,20 +19,23 @@ import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 
-/** The option {@code --transport}, and the options that begin with {@code --tls-}. */
+/**
+ * Defines and parses the option {@code --transport}, and the options that begin with {@code
+ * --tls-}.
+ */
 public final class TransportArguments {
 
   private static final String SOCKET = "socket";
 
   /**
-   * Limits the search, so that the command reports an error even if the service loader keeps
-   * throwing.
+   * The maximum number of providers to examine. The limit ends the search with an error even if the
+   * service loader throws on every attempt.
    */
   private static final int MAX_PROVIDERS = 100;
 
   private TransportArguments() {}
 
-  /** Adds the options of a subcommand that connects to members. */
+  /** Adds the transport and TLS options, which every subcommand that connects to members needs. */
   public static Options addTo(Options options) {
     return addNameTo(options).add(Settings.of(Setting.Kind.TLS));
   }
@@ -93,8 +96,8 @@ public final class TransportArguments {
     try {
       return arguments.read(SocketTransport::tls);
     } catch (UsageException faults) {
-      // Report only the first error. An invalid path is treated as not set, which causes further,
-      // misleading errors.
+      // Report only the first error, because an invalid path is treated as a missing option and
+      // would cause further, misleading errors.
       throw new UsageException(faults.reasons().getFirst());
     }
   }

@@ -32,7 +32,7 @@ final class DemoReport {
 
   private static final int TIMELINE_INDENT = 16;
 
-  /** The length of the bar of a member that leads all groups. */
+  /** The length, in characters, of the bar in the chart for a member that leads all groups. */
   private static final int MAX_BAR_LENGTH = 60;
 
   private final Terminal terminal;
@@ -82,7 +82,7 @@ final class DemoReport {
     }
   }
 
-  /** Begins the section of the report in which the members of a new cluster start. */
+  /** Begins the section of the report that shows how the members of a new cluster start. */
   void beginCluster(Instant at, Mode mode, String cluster) {
     group = mode.group;
     begin(at, mode.title + ": " + cluster);

@@ -49,9 +49,9 @@ public final class DemoSubcommand extends Subcommand {
   private static final Duration WAIT_PER_GROUP = Duration.ofMillis(100);
 
   /**
-   * The pause before each kill, equal to the longest lease with the default timing. A member that
-   * has just restarted delays a failover by up to that time, because it may have promised such a
-   * lease before the restart.
+   * The pause before each kill, equal to the longest lease with the default timing. Without the
+   * pause, a member that has just restarted could delay the failover by up to that time, because
+   * the member may have granted a lease of that length before its restart.
    */
   private static final Duration PAUSE_BEFORE_KILL = Duration.ofSeconds(2);
 
@@ -98,7 +98,8 @@ public final class DemoSubcommand extends Subcommand {
             terminal, groups > 1, arguments.has("events"), arguments.has("json"), picture);
     try {
       if (drawing.isPresent()) {
-        // An unwritable file is an invalid option, so detect it before any process is started.
+        // Create the file now, so that an unwritable path is reported before any process is
+        // started.
         Files.writeString(drawing.get(), "");
       }
       try {
@@ -173,8 +174,8 @@ public final class DemoSubcommand extends Subcommand {
     }
 
     /**
-     * Starts a replica in place of the killed one, and waits until the cluster has all its voters
-     * again, so that a majority survives the next kill.
+     * Starts a replica in place of the killed replica, and waits until the cluster has all its
+     * voters again, so that a majority survives the next kill.
      */
     private void replace(String victim) throws IOException, InterruptedException {
       report.begin(Instant.now(), "A new replica replaces " + victim);
@@ -216,7 +217,8 @@ public final class DemoSubcommand extends Subcommand {
       Instant killedAt = Instant.now();
       report.begin(killedAt, title + ": " + victim + ", the leader of " + subject);
       cluster.kill(victim);
-      // The killed member's last events have only now been read, and may contain a later term.
+      // Look up the leaderships again, because the killed member's last events have only now been
+      // read, and may contain a later term.
       List<Tenure> lost =
           led.stream()
               .map(known -> cluster.history(known.group()).lastTenureOf(victim).orElse(known))

@@ -90,8 +90,8 @@ record DemoSummary(List<Kill> kills, int lost) {
   }
 
   /**
-   * Describes a leader and its term. For a replica the term is omitted, because its address and its
-   * long term do not both fit into the column.
+   * Describes a leader and its term. For a replica the term is omitted, because the column is too
+   * narrow for both the replica's address and its large term number.
    */
   private static String describe(Tenure tenure) {
     return tenure.leader() + (tenure.leader().contains(":") ? "" : ", term " + tenure.term());

@@ -24,7 +24,10 @@ enum Mode {
       "A refused connection counts as proof that the leader is dead. That is true on loopback, but"
           + " not behind a proxy, NAT or a firewall that rejects.");
 
-  /** Each mode has its own group, so that the picture keeps their terms apart. */
+  /**
+   * The group name. Each mode uses its own group, so that the terms of different modes are drawn
+   * separately.
+   */
   final String group;
 
   final String title;

@@ -27,7 +27,7 @@ final class Canvas {
     return maxLength < 2 ? "" : text.substring(0, maxLength - 1) + "…";
   }
 
-  /** Adds trusted markup. */
+  /** Adds markup without escaping it, so the markup must be trusted. */
   Canvas raw(String markup) {
     out.append(markup);
     return this;

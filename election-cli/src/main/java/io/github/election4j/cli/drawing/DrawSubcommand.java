@@ -97,7 +97,8 @@ public final class DrawSubcommand extends Subcommand {
         throw new UsageException(
             "'%s' is not a valid path; expected %s".formatted(file, noPath.getMessage()));
       } catch (IOException failed) {
-        // For a directory, the operating system's error message does not include the path.
+        // Add the path to the message, because the operating system's error for a directory does
+        // not include it.
         throw Files.isDirectory(Path.of(file))
             ? new IOException(file + " is a directory; expected a file", failed)
             : failed;
@@ -119,8 +120,8 @@ public final class DrawSubcommand extends Subcommand {
     if (picture.events() > before) {
       return Optional.empty();
     }
-    // Events are still found in Latin-1, but not in UTF-16, UTF-32 or compressed files, all of
-    // which contain zero bytes.
+    // Check the encoding only if the log contains zero bytes, as UTF-16, UTF-32 and compressed
+    // files do. Other encodings, such as Latin-1, do not prevent events from being found.
     if (new String(head, StandardCharsets.ISO_8859_1).indexOf(0) >= 0) {
       try {
         PropertyValues.text(head);

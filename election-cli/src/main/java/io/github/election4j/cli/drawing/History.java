@@ -45,13 +45,14 @@ record History(
   record Stretch(long from, long to, Look look) implements Timed {}
 
   /**
-   * The mark for an event. {@code processEnded} is true if the event ended the member's process.
+   * A marker for an event on the timeline. {@code processEnded} is true if the event ended the
+   * member's process.
    */
   record Mark(long to, String text, boolean processEnded) implements Timed {}
 
   /**
-   * A period in which a leader was active. Its lease has expired by {@code leaseOver} at the
-   * latest.
+   * A period in which a leader was active. {@code leaseOver} is the latest time at which the
+   * leader's lease can have expired.
    */
   record Tenure(String leader, long term, long from, long to, OptionalLong lease, long leaseOver)
       implements Timed {}
@@ -60,7 +61,10 @@ record History(
 
   record Term(long number, long from, long to) implements Timed {}
 
-  /** A vote or a promise, drawn at the time of its receipt. */
+  /**
+   * An arrow that represents a vote, or a follower's promise to support a lease. The arrow ends at
+   * the time of receipt.
+   */
   record Arrow(boolean vote, String giver, String receiver, long requested, long to, String text)
       implements Timed {}
 
@@ -128,10 +132,12 @@ record History(
     /** A new scene begins after this many microseconds without an event. */
     private static final long SCENE_GAP_MICROS = 500_000;
 
-    /** Replaces {@link #SCENE_GAP_MICROS} while there is no active leader. */
+    /** Used instead of {@link #SCENE_GAP_MICROS} while there is no active leader. */
     private static final long LEADERLESS_SCENE_GAP_MICROS = 5_000_000;
 
-    /** The most events in one scene. More events could not be told apart in a drawing. */
+    /**
+     * The maximum number of events in one scene. With more events, the drawing would be unreadable.
+     */
     private static final int MAX_SCENE_EVENTS = 60;
 
     private static final long MIN_MARGIN_MICROS = 4_000;
@@ -143,7 +149,10 @@ record History(
     private final List<Arrow> arrows = new ArrayList<>();
     private final List<Scene> scenes = new ArrayList<>();
 
-    /** The tenures of the currently active leaders, whose end times are not yet known. */
+    /**
+     * The tenures of the currently active leaders, by member id. The end times of these tenures are
+     * not yet known.
+     */
     private final Map<String, Tenure> active = new TreeMap<>();
 
     /**
@@ -236,7 +245,8 @@ record History(
           .toList()
           .forEach(overtaken -> endUnreported(overtaken.leader(), at));
       if (!tenures.isEmpty() && tenures.getLast().leaseOver() > at) {
-        // In exclusive mode a leader becomes active only after all earlier leases have ended.
+        // Shorten the previous lease in the drawing, because with Activation.WHEN_EXCLUSIVE a
+        // leader becomes active only after all earlier leases have ended.
         Tenure old = tenures.removeLast();
         tenures.add(new Tenure(old.leader(), old.term(), old.from(), old.to(), old.lease(), at));
       }
@@ -291,8 +301,8 @@ record History(
     }
 
     /**
-     * Adds an arrow for a voter's first promise to a leader, which the voter gives in response to
-     * the first heartbeat from that leader.
+     * Adds an arrow for a voter's first promise to support a leader's lease. The voter makes this
+     * promise when it receives the first heartbeat from that leader.
      */
     private void takePromise(long at, EventLine line) {
       String member = line.member();
@@ -390,8 +400,8 @@ record History(
     }
 
     /**
-     * Changes the appearance of the lane. An event after the end of the process does not change it,
-     * because that event was only delivered late.
+     * Changes the appearance of the lane. An event that arrives after the end of the process does
+     * not change the appearance, because such an event was only delivered late.
      */
     void become(Look next, long at) {
       lastEvent = at;

@@ -11,15 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Chooses the groups that are drawn: the first groups for which every member can get a lane. If a
- * group were drawn without some of its members, it would appear leaderless at times when it had a
- * leader. Not thread-safe.
+ * Chooses the groups that are drawn. Each member needs a lane (a row of the timeline), and groups
+ * are accepted in order for as long as there are lanes for all their members. If a group were drawn
+ * without some of its members, it would appear leaderless at times when it had a leader. Not
+ * thread-safe.
  */
 final class Lanes {
 
   /**
-   * The most lanes on a page. A typical cluster has far fewer voters, and more lanes would be
-   * unreadable.
+   * The maximum number of lanes (one row per member) on a page. A typical cluster has far fewer
+   * voters, and more lanes would be unreadable.
    */
   static final int MAX_LANES = 64;
 
@@ -59,7 +60,7 @@ final class Lanes {
     return leftOut.contains(group);
   }
 
-  /** The number of groups, drawn or not. */
+  /** Returns the number of groups, including the groups that are not drawn. */
   int groups() {
     return drawn.size() + leftOut.size();
   }

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 final class Page {
 
   /**
-   * The start of the page. Its security policy keeps the browser from running scripts or making
-   * requests, whatever a log contains.
+   * The beginning of the HTML page. Its Content-Security-Policy prevents the browser from running
+   * scripts or making requests, regardless of what a log contains.
    */
   private static final String HEAD =
       """

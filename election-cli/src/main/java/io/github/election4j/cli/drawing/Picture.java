@@ -33,10 +33,16 @@ import java.util.function.Consumer;
  */
 public final class Picture {
 
-  /** The most entries that are drawn. A browser can still display a page of this size. */
+  /**
+   * The maximum number of entries that are drawn. The limit keeps the page small enough for a
+   * browser.
+   */
   static final int MAX_ENTRIES = 5_000;
 
-  /** Longer lines are skipped, because members never write lines of this length. */
+  /**
+   * The maximum length of a log line. Longer lines are skipped, because members never write such
+   * long lines.
+   */
   private static final int MAX_LINE_BYTES = 65_536;
 
   private static final int MAX_DETAIL_LENGTH = 400;
@@ -126,13 +132,16 @@ public final class Picture {
   }
 
   /**
-   * Adds the event in a line. Any text that a logging system has put around the event is skipped.
+   * Adds the event that {@code line} contains. Any text that a logging system has put around the
+   * event is skipped.
    */
   public void takeLine(String line) {
     tryLine(line);
   }
 
-  /** Adds the event in a line, or returns the reason why the line is not an event. */
+  /**
+   * Adds the event that {@code line} contains, or returns the reason why the line is not an event.
+   */
   private Optional<String> tryLine(String line) {
     if (line.isEmpty()) {
       return Optional.empty();
@@ -142,7 +151,8 @@ public final class Picture {
       if (event.contains("\"event\":\"demo-")) {
         takeFromDemo(event);
       } else if (!event.contains("\"event\":\"command-") || !event.contains("\"member\":\"")) {
-        // The skipped "command-" lines only repeat the adjacent event under its former name.
+        // Lines of "command-" events are skipped, because they only repeat the adjacent "program-"
+        // event under its former name.
         take(EventLine.fromJson(event));
       }
       return Optional.empty();
@@ -165,8 +175,8 @@ public final class Picture {
     String text = escaped < 0 ? line : Json.readString('"' + line.substring(escaped));
     int begin = Math.max(0, text.indexOf(BEGIN));
     int end = text.lastIndexOf('}') + 1;
-    // If a second event follows on the same line, keep it, so that the line is counted as invalid
-    // instead of losing that event silently.
+    // If a second event follows on the same line, include it in the result. The line is then
+    // reported as invalid, and the second event is not lost silently.
     return text.substring(begin, end > begin && text.indexOf('{', end) < 0 ? end : text.length());
   }
 
@@ -199,7 +209,8 @@ public final class Picture {
 
   private void takeFromDemo(String line) {
     if (line.contains("\"event\":\"demo-finished\"")) {
-      // This is the only line with nested JSON, which Json.readFlat cannot parse.
+      // Check this line only superficially, because it contains nested JSON, which Json.readFlat()
+      // cannot parse.
       if (!line.startsWith(BEGIN) || !line.endsWith("}")) {
         throw new IllegalArgumentException("expected an object");
       }
@@ -232,8 +243,8 @@ public final class Picture {
     if (lanes.isLeftOut(entry.group())) {
       return;
     }
-    // Leaving out a group may have freed space, but the other members' entries from before the cut
-    // have already been dropped.
+    // Drop an entry that is older than the cut-off time, even if omitting a group has freed space,
+    // because the other members' entries from that period have already been dropped.
     if (entry.at().isBefore(cut)) {
       tooMany++;
       return;
@@ -261,7 +272,9 @@ public final class Picture {
     return entries.stream().noneMatch(MemberEvent.class::isInstance);
   }
 
-  /** The number of the members' events that were read, drawn or not. */
+  /**
+   * Returns the number of member events that were read, including the events that are not drawn.
+   */
   long events() {
     return events;
   }

@@ -6,7 +6,10 @@ package io.github.election4j.cli.drawing;
 
 import java.util.List;
 
-/** Draws one scene, with a lane for each member and arrows for votes and promises. */
+/**
+ * Draws one section of the timeline, with a row for each member and arrows for votes and lease
+ * promises.
+ */
 final class SceneDrawing {
 
   static final int WIDE = 1_200;
@@ -147,8 +150,8 @@ final class SceneDrawing {
   }
 
   /**
-   * Draws a lease as a bar while heartbeats renew it, followed by a triangle for the time in which
-   * it runs out.
+   * Draws a lease as a bar while heartbeats renew it, followed by a triangle for the time from the
+   * last renewal until the lease expires.
    */
   private void drawLease(History.Tenure tenure, double top) {
     if (tenure.lease().isEmpty()) {

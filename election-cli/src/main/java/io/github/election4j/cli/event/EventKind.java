@@ -33,8 +33,8 @@ public enum EventKind {
   }
 
   /**
-   * Returns the former name of the event, if any, which is still printed for programs that match on
-   * it.
+   * Returns the former name of the event, if any. The former name is still printed, because
+   * existing scripts may depend on it.
    */
   Optional<String> formerWord() {
     return word.startsWith("program-")
@@ -42,7 +42,10 @@ public enum EventKind {
         : Optional.empty();
   }
 
-  /** Whether events of this kind are never dropped, because supervising programs act on them. */
+  /**
+   * Returns whether events of this kind are never dropped, because supervising programs act on
+   * them.
+   */
   public boolean isNeverDropped() {
     return this == LEADERSHIP_GAINED || this == LEADERSHIP_LOST || this == STOPPED;
   }

@@ -81,7 +81,7 @@ public record EventLine(
     long term = number("term", take(values, "term", line));
     Optional<String> leader = Optional.ofNullable(values.remove("leader"));
     String role = take(values, "role", line);
-    // toJson writes these details as numbers, so reject any value that is not a number.
+    // toJson() writes these details as numbers, so reject any value that is not a number.
     values.replaceAll(
         (name, value) -> NUMBERS.contains(name) ? Long.toString(number(name, value)) : value);
     return new EventLine(at, member, group, kind, term, leader, role, values);

@@ -48,8 +48,8 @@ final class EventPrinter implements ElectionListener {
   private final ReentrantLock lock = new ReentrantLock();
 
   /**
-   * Supplies the member's id. A replica's id is known only after its start has returned, so earlier
-   * events are kept in {@code held}. The id may also change later.
+   * Supplies the member's id, which may change while the member runs. A replica's id is known only
+   * after the replica has started, so earlier events are buffered in {@code held}.
    */
   private Optional<Supplier<String>> member = Optional.empty();
 
@@ -120,7 +120,7 @@ final class EventPrinter implements ElectionListener {
 
   /**
    * Returns whether the library logs the event as a warning. Text output omits such events, because
-   * the log has a single line for all groups, whereas an event line would be repeated for each
+   * the library logs one warning for all groups, whereas the event would be printed once for each
    * group.
    */
   private static boolean isLogged(ElectionEvent event) {

@@ -87,7 +87,8 @@ public final class RunOptions {
     Options options = Options.COMMON;
     for (Setting setting : Settings.ALL) {
       if (setting.key().equals("group")) {
-        // The command runs a member for each of several groups.
+        // Unlike the library's setting, this option accepts several groups, and the command runs a
+        // member in each group.
         options = ClusterOptions.addGroupsTo(options);
       } else if (setting.kind() != Setting.Kind.LIBRARY) {
         options = options.add(List.of(setting));
@@ -119,13 +120,14 @@ public final class RunOptions {
     Optional<Duration> staleness = defaultStaleness(arguments);
     Map<String, ElectionBuilder> members = new LinkedHashMap<>();
     for (String group : groups) {
-      // Spreads the leaders of many groups over the members.
+      // With several groups, vary the priorities so that the leaders are spread over the members.
       UnaryOperator<List<Member>> rank =
           groups.size() == 1 ? UnaryOperator.identity() : all -> Member.rankedFor(group, all);
       ElectionBuilder builder = ElectionProperties.builder(properties, rank);
       staleness.ifPresent(builder::replicaStaleness);
       if (lacksState(arguments)) {
-        // The error in --state is already recorded. This keeps the builder from reporting it again.
+        // Prevent the builder from reporting the missing or invalid --state again, because that
+        // error is already recorded.
         builder.volatileVotes();
       }
       members.put(group, builder.group(group).transport(port));
@@ -152,7 +154,8 @@ public final class RunOptions {
     return AddressCache.ofThisJvm()
         .stated()
         .map(AddressCache.NAME_SERVICE_LAG::plus)
-        // The builder rejects a longer staleness, and the builder's own default is not shorter.
+        // Above this limit the builder would reject the value. In that case, use the builder's own
+        // default, which is at least as long.
         .filter(staleness -> staleness.toNanos() <= WireLimits.MAX_PROMISE_NANOS);
   }
 
@@ -172,8 +175,9 @@ public final class RunOptions {
 
   /**
    * Adds an error if the rejected value of {@code --state} is an existing directory. Previews 1 and
-   * 2 treated some values that are now rejected as literal paths. Such a directory may therefore
-   * hold the member's votes, which would be missing at the corrected path.
+   * 2 accepted some values that are now rejected, and used them as literal paths. Such a directory
+   * may therefore contain the member's votes, which would be lost if the user only corrected the
+   * path.
    */
   private static void nameExistingState(Arguments arguments) {
     for (String value : arguments.values("state")) {
@@ -211,8 +215,8 @@ public final class RunOptions {
       }
     }
     if (arguments.has("refused-means-dead")) {
-      // After a kill, the program outlives its member until the supervisor notices. During this
-      // time only the lease keeps the next program from starting.
+      // If the member is killed, its program keeps running until the supervisor detects the kill.
+      // During this time, only the lease prevents the next leader from starting its program.
       arguments.addFault(
           arguments.source("refused-means-dead")
               + " cannot be used with a program: the program briefly outlives a killed member, so"
@@ -221,7 +225,8 @@ public final class RunOptions {
     Duration grace =
         arguments.attempt(() -> arguments.get("grace", GRACE, DEFAULT_GRACE)).orElse(DEFAULT_GRACE);
     Duration taskGrace = grace.plus(KILL_TIMEOUT);
-    // The close timeout also covers the work before and after the tasks.
+    // The close timeout exceeds the task grace period, because closing also involves work before
+    // and after the tasks end.
     Duration closeTimeout = taskGrace.plus(taskGrace).plus(KILL_TIMEOUT);
     members.forEach(member -> member.taskGrace(taskGrace).closeTimeout(closeTimeout));
     return Optional.of(
@@ -308,8 +313,8 @@ public final class RunOptions {
   }
 
   /**
-   * Returns whether the builder has raised the given staleness, which it does if the staleness is
-   * shorter than the JVM caches DNS results.
+   * Returns whether the builder has increased the configured {@code replica-staleness}. The builder
+   * does so if the value is shorter than the time for which the JVM caches DNS results.
    */
   private static boolean isRaised(Arguments arguments, NoEngine engine) throws UsageException {
     return !arguments

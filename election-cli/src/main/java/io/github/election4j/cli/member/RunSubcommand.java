@@ -71,8 +71,8 @@ public final class RunSubcommand extends Subcommand {
       arguments.refuseFaults();
       terminal.print(found.orElseThrow());
       if (members.size() > 1) {
-        // List the names: a header line in a groups file is read as a group, and only its name
-        // reveals the mistake.
+        // Print the group names, so that the user notices if a header line in the groups file was
+        // read as a group.
         terminal.print(
             "It would run %s.".formatted(GroupNames.some(List.copyOf(members.keySet()))));
       }
@@ -86,7 +86,8 @@ public final class RunSubcommand extends Subcommand {
     }
     Optional<String> id = arguments.optional("id", PropertyValues::name);
     boolean json = arguments.has("json");
-    // Keeps events out of the program's output, unless JSON lines are requested.
+    // If a program is run, print text events to standard error, so that they do not mix with the
+    // program's output.
     LineQueue lines = plan.isPresent() && !json ? terminal.messageQueue() : terminal.resultQueue();
     Map<String, EventPrinter> printers = new LinkedHashMap<>();
     members.forEach(
@@ -109,8 +110,8 @@ public final class RunSubcommand extends Subcommand {
   }
 
   /**
-   * Exits when standard input is closed. If standard input is a pipe from the parent process, this
-   * happens whenever the parent dies.
+   * Exits when standard input is closed. If standard input is a pipe from the parent process, the
+   * member therefore exits when its parent dies.
    */
   private static void exitOnEndOfInput() {
     try {
@@ -188,8 +189,8 @@ public final class RunSubcommand extends Subcommand {
     }
 
     /**
-     * Warns if the state directory contains only other groups. A mistyped group name would start a
-     * second election, whose fencing tokens begin at 1.
+     * Warns if the state directory contains groups, but none of the groups to run. The group name
+     * is then probably mistyped, and would start a second election whose fencing tokens begin at 1.
      */
     private void warnOfNewGroups() throws UsageException {
       Path state = arguments.required("state", PropertyValues::directory);

@@ -46,9 +46,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Queries the members of a group and sends them admin commands, which they accept according to
- * {@code --allow-admin}. Clients that are derived from one another share their connections, so only
- * the original client needs to be closed.
+ * Queries the members of a group and sends them admin commands. A member's {@code --allow-admin}
+ * option determines whether the member accepts those commands. Clients that are derived from one
+ * another share their connections, so only the original client needs to be closed.
  */
 record Client(
     List<Member> members,
@@ -70,15 +70,15 @@ record Client(
   private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * During the search for the leader, each request may take the client's timeout divided by this
-   * number, if that exceeds {@link #SEARCH_TIMEOUT}. Raising {@code --timeout} therefore also helps
-   * the search.
+   * During the search for the leader, the timeout of each request is the client's timeout divided
+   * by this number, if the result exceeds {@link #SEARCH_TIMEOUT}. Increasing {@code --timeout}
+   * therefore also gives the search more time.
    */
   private static final int SEARCH_SHARE = 8;
 
   /**
    * The number of groups that are processed concurrently. Each group may have two requests in
-   * flight, and a connection allows 12.
+   * flight, and a connection allows 12 concurrent requests.
    */
   private static final int PARALLEL_GROUPS = 6;
 
@@ -93,8 +93,8 @@ record Client(
   }
 
   /**
-   * Creates a client from the options. With TLS or a custom transport, whose first call may be
-   * slow, the default timeout is {@code tlsSeconds} instead of {@code defaultSeconds}.
+   * Creates a client from the options. The default timeout is {@code defaultSeconds}. With TLS or a
+   * custom transport the default is {@code tlsSeconds}, because the first call may be slow.
    */
   static Client of(Arguments arguments, int defaultSeconds, int tlsSeconds) throws UsageException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
@@ -109,9 +109,9 @@ record Client(
   static Client of(List<Member> members, Arguments arguments, int defaultSeconds, int tlsSeconds)
       throws UsageException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
-    // A leader's program inherits ELECTION_GROUP from its leader, but may query members of other
-    // clusters. So if that variable is set, and the command line specifies members but no group,
-    // members of the group "default" are accepted too.
+    // A program that "election run" starts inherits ELECTION_GROUP, but may query the members of
+    // other clusters. If the group comes from that variable and the members come from the command
+    // line, the client therefore falls back to the group "default".
     boolean guessed =
         arguments.source("group").name().equals("ELECTION_GROUP")
             && arguments
@@ -158,8 +158,8 @@ record Client(
   }
 
   /**
-   * Runs {@code work} for each group, for at most {@link #PARALLEL_GROUPS} groups at a time. The
-   * results are in the same order as {@code groups}.
+   * Runs {@code work} for each group, processing at most {@link #PARALLEL_GROUPS} groups at a time.
+   * The results are in the same order as {@code groups}.
    */
   <T> Map<String, T> inEach(List<String> groups, GroupWork<T> work) throws InterruptedException {
     ThreadFactory threads = Thread.ofPlatform().daemon().name("group-", 0).factory();
@@ -284,7 +284,10 @@ record Client(
 
   record NoAnswer(String reason, Optional<String> remedy, boolean refusal) {
 
-    /** Limits the traversal of an exception's causes, because they may form a cycle. */
+    /**
+     * The maximum number of nested causes to examine. The limit is needed because the causes of an
+     * exception may form a cycle.
+     */
     private static final int MAX_CAUSES = 8;
 
     private static final String NAME_THE_GROUP =

@@ -74,7 +74,7 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
 
   /**
    * Queries all members in parallel. If {@code peers} is true, also requests each member's report
-   * on the other members. Blocks.
+   * on the other members. Blocks until each member has replied or timed out.
    */
   static ClusterReport query(Client client, boolean peers) throws InterruptedException {
     return query(client, peers ? MemberAnswer::queryWithPeers : MemberAnswer::query);
@@ -159,8 +159,8 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Returns the ids of the members that confirm the claim, except voters whose votes the leader
-   * does not count.
+   * Returns the ids of the members that confirm {@code claimant} as the leader of its term. Voters
+   * whose votes the claimant ignores are excluded.
    */
   private Set<String> agreeing(MemberAnswer claimant, StatusReply claim) {
     return replies().stream()
@@ -185,9 +185,9 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Returns the member to which admin commands are sent: a member that reports itself as the
-   * leader, or else the leader that other members report. Among several such members, the highest
-   * term decides.
+   * Returns the member to which admin commands are sent. This is a member that reports itself as
+   * the leader or, if there is none, the leader that other members report. If there are several
+   * candidates, the reply with the highest term is used.
    */
   Optional<Member> namedLeader() {
     List<Member> queried = answers.stream().map(MemberAnswer::member).toList();
@@ -201,8 +201,9 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Returns {@code members} plus any further members of the configuration. The entries of {@code
-   * members} keep their addresses, which are reachable from this machine.
+   * Returns {@code members} plus any further members of the configuration. For a member that is in
+   * both lists, the address in {@code members} is used, because that address is reachable from this
+   * machine.
    */
   static List<Member> known(List<Member> members, Configuration configuration) {
     List<Member> known = new ArrayList<>(members);
@@ -241,7 +242,10 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
     return needing;
   }
 
-  /** Returns the cautions that the members report, which apply whether or not there is a leader. */
+  /**
+   * Returns the warnings that the members report about the cluster. These warnings apply whether or
+   * not there is a leader.
+   */
   List<String> memberCautions() {
     return answers.stream().flatMap(answer -> answer.cautions().stream()).toList();
   }
@@ -286,8 +290,9 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
         .forEach(cells -> table.row(Arrays.copyOfRange(cells, first, cells.length)));
     List<String> remarks = new ArrayList<>();
     remedies().forEach((remedy, ids) -> remarks.add(ids + ": " + remedy));
-    // If there is a leader, print only its problems and any member's diagnosis. Otherwise print the
-    // problems of every member, which explain why there is no leader.
+    // If there is a leader, print only the problems that the leader reports, and the diagnosis of
+    // any member that has one. Otherwise print the problems of every member, because they explain
+    // why there is no leader.
     Optional<String> leader = leader().map(claim -> claim.claim().sender().id());
     for (MemberAnswer answer : answers) {
       if (leader.map(answer.member().id()::equals).orElse(true)

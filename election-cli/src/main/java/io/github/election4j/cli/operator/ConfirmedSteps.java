@@ -45,7 +45,8 @@ final class ConfirmedSteps implements Consumer<StatusReply> {
 
   private void printBetween(Configuration before, ConfigurationId next) {
     if (before.id().term() != next.term()) {
-      // It is unknown whether the last step of an earlier leader was confirmed.
+      // Print nothing, because it is unknown whether the previous leader's last configuration was
+      // confirmed.
       return;
     }
     if (changing) {

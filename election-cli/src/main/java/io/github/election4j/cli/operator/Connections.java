@@ -30,7 +30,10 @@ final class Connections {
   private final Optional<SocketTls> tls;
   private final Map<Member, OperatorConnection> open = new ConcurrentHashMap<>();
 
-  /** A {@code custom} transport replaces the sockets, and manages its own connections. */
+  /**
+   * Creates the connections. If a {@code custom} transport is given, it is used instead of sockets,
+   * and manages its own connections.
+   */
   Connections(Optional<ByteTransport> custom, Optional<SocketTls> tls) {
     this.custom = custom;
     this.tls = tls;
@@ -45,7 +48,7 @@ final class Connections {
   }
 
   private OperatorConnection to(Member member) {
-    // The key omits the priority, which differs from group to group.
+    // Omit the priority from the map key, because a member's priority differs from group to group.
     return open.computeIfAbsent(
         Member.of(member.id(), member.address()),
         key ->
@@ -54,9 +57,9 @@ final class Connections {
   }
 
   /**
-   * Closes the connections to all members except the given members. Replicas come and go, so a long
-   * {@code status --watch} would otherwise accumulate connections. Must not be called during a
-   * request.
+   * Closes the connections to all members except the given members. The set of replicas changes
+   * over time, so a long {@code status --watch} would otherwise accumulate connections. Must not be
+   * called during a request.
    */
   void keepOnly(List<Member> members) {
     Set<String> ids = members.stream().map(Member::id).collect(Collectors.toSet());

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The status of many groups: the number of groups in which each member leads, follows, has no
- * leader or does not reply, and the groups that have problems.
+ * A status report for many groups. For each member, it counts the groups in which the member leads,
+ * follows, knows no leader or does not reply. It also lists the groups that have problems.
  */
 final class GroupsReport {
 
@@ -71,8 +71,8 @@ final class GroupsReport {
   }
 
   /**
-   * Queries all groups. If {@code all} is true, also applies the {@link VoterCheck} to each group.
-   * Blocks.
+   * Queries all groups, and blocks until the queries have finished. If {@code all} is true, also
+   * applies the {@link VoterCheck} to each group.
    */
   static GroupsReport query(Client client, List<String> groups, boolean all)
       throws InterruptedException {

@@ -47,12 +47,12 @@ final class HandOverAttempt {
       ClusterReport report = client.queryAll();
       Optional<Member> named = report.namedLeader();
       if (named.filter(leader -> leader.address().isEmpty()).isPresent()) {
-        // This call fails immediately, with a message that advises the operator to give the
-        // address.
+        // The leader's address is unknown, so this call fails immediately with a message that asks
+        // the operator to supply the address.
         return client.execute(named.get(), request);
       }
-      // Query the leader itself, because followers report a dead leader until their election
-      // timeout.
+      // Query the leader itself, because followers keep reporting a dead leader until their
+      // election timeout expires.
       Optional<StatusReply> leader = client.queryLeader(named);
       Answer answer;
       if (leader.isPresent()) {
@@ -74,8 +74,8 @@ final class HandOverAttempt {
   }
 
   /**
-   * Polls for the next leader. The former leader waits for its successor only for its own close
-   * timeout, which may be shorter than an election.
+   * Polls until the next leader is active. Polling is needed because the former leader waits for a
+   * successor only until its close timeout expires, and an election may take longer.
    */
   private Answer awaitNext(StatusReply former, Answer unfinished) throws InterruptedException {
     Client all =
@@ -118,8 +118,8 @@ final class HandOverAttempt {
   }
 
   /**
-   * Waits for one polling interval and returns true. Returns false immediately if less time than
-   * that remains.
+   * Waits for one polling interval and returns true. Returns false immediately if less than one
+   * interval remains until the deadline.
    */
   private boolean pause() throws InterruptedException {
     if (deadlineNanos - System.nanoTime() < POLL_INTERVAL.toNanos()) {

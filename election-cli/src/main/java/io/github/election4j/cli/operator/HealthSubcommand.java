@@ -82,8 +82,9 @@ public final class HealthSubcommand extends Subcommand {
   private record Verdict(boolean healthy, String text) {}
 
   /**
-   * What a probe requires beyond liveness: that the member has a leader, that its vote counts, or
-   * both. If {@code orStalled} is true, a stalled replica passes without a leader.
+   * The conditions that a probe checks in addition to liveness: that the member knows a leader,
+   * that its vote is counted in elections, or both. If {@code orStalled} is true, the probe also
+   * succeeds for a stalled replica, which will not become ready by waiting.
    */
   private record Requirement(boolean leader, boolean vote, boolean orStalled) {
 
@@ -174,8 +175,8 @@ public final class HealthSubcommand extends Subcommand {
   }
 
   /**
-   * Requests the member's diagnosis within the remaining time. A member returns a diagnosis only to
-   * callers whose admin commands it accepts.
+   * Requests the member's diagnosis within the remaining time. A member returns its diagnosis only
+   * to callers that are allowed to send it admin commands.
    */
   private static Optional<String> diagnose(MemberAnswer answer, Client client, long startNanos)
       throws InterruptedException {
@@ -186,8 +187,9 @@ public final class HealthSubcommand extends Subcommand {
   }
 
   /**
-   * Returns whether a follower has not yet received the leader's configuration. Until it has, a
-   * voter with a new disk cannot detect that it has lost its vote.
+   * Returns whether a follower has not yet received the leader's configuration. Without that
+   * configuration, a voter whose disk was replaced cannot detect that it is no longer allowed to
+   * vote.
    */
   private static boolean awaitsConfiguration(StatusReply status) {
     return status.role() == MemberRole.FOLLOWER
@@ -196,8 +198,9 @@ public final class HealthSubcommand extends Subcommand {
   }
 
   /**
-   * Returns the reason why the member's vote may not count, if any. The initial configuration is no
-   * proof of a vote, because every member starts with it, even a member that has lost its disk.
+   * Returns the reason why the member's vote may not be counted, if any. Being a voter in the
+   * initial configuration is not sufficient, because every member starts with that configuration,
+   * even a member that has lost its disk.
    */
   private static Optional<String> whyNoVoter(StatusReply status) {
     if (status.role() == MemberRole.OBSERVER

@@ -34,7 +34,10 @@ import java.util.function.UnaryOperator;
  */
 final class ManyGroups {
 
-  /** The outcome for a group that was skipped after {@link #MAX_TIMEOUTS}. */
+  /**
+   * The outcome for a group that was skipped because {@link #MAX_TIMEOUTS} consecutive groups had
+   * timed out.
+   */
   private static final String NOT_TRIED = "not-tried";
 
   /**
@@ -54,7 +57,7 @@ final class ManyGroups {
   private final AtomicInteger timeouts = new AtomicInteger();
   private final AtomicInteger done = new AtomicInteger();
 
-  /** Queries the members of each group. Blocks. */
+  /** Queries the members of each group, and blocks until the queries have finished. */
   ManyGroups(Client given, List<String> groups, boolean json, Terminal terminal)
       throws InterruptedException {
     this.client = withoutUnreachable(given.to(groups.getFirst()));
@@ -65,8 +68,8 @@ final class ManyGroups {
   }
 
   /**
-   * Returns a client without the unreachable members, each of which would otherwise cause a timeout
-   * in every group.
+   * Returns a client that omits the unreachable members, because each of them would otherwise cause
+   * a timeout in every group.
    */
   private static Client withoutUnreachable(Client client) throws InterruptedException {
     ClusterReport report = client.queryAll();
@@ -229,8 +232,8 @@ final class ManyGroups {
   }
 
   /**
-   * Prints one message for each combination of outcome and leader, with the detail of the first
-   * group that has this combination.
+   * Prints the failures, combining the groups that have the same outcome and the same leader into
+   * one message. Each message shows the details of its first group.
    */
   private void printFailures(Map<String, Answer> failed) {
     Map<List<Object>, List<Map.Entry<String, Answer>>> alike = new LinkedHashMap<>();

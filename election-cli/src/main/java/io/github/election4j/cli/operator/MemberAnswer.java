@@ -84,7 +84,7 @@ record MemberAnswer(
 
   /**
    * Measures further round trips and keeps the shortest time, because the first round trip includes
-   * connecting, the TLS handshake and the command's class loading. Blocks.
+   * connecting, the TLS handshake and class loading. Blocks during the requests.
    */
   MemberAnswer timedAgain(Client client) throws InterruptedException {
     Duration shortest = roundTrip;
@@ -110,7 +110,7 @@ record MemberAnswer(
 
   /**
    * Adds the member's report on the other members, if the member accepts this client's admin
-   * commands. Blocks.
+   * commands. Blocks during the request.
    */
   MemberAnswer withPeers(Client client) throws InterruptedException {
     try {
@@ -147,9 +147,9 @@ record MemberAnswer(
   }
 
   /**
-   * Returns whether this member has had contact with the member {@code id} and reports no problem
-   * with it, or is itself the member {@code id}. Always false if this client has not received the
-   * member's report.
+   * Returns whether this member reports that it has had contact with the member {@code id} and has
+   * no problem with that member. Also true if {@code id} is this member's own id. Always false if
+   * the client has not received this member's report.
    */
   boolean hasHeardFrom(String id) {
     return (peers.isPresent() && member.id().equals(id))
@@ -198,7 +198,8 @@ record MemberAnswer(
 
   List<String> remarks() {
     List<String> remarks = new ArrayList<>();
-    // A stopping application starts the hand-over by becoming ineligible, which needs no remark.
+    // Omit the remark during a normal shutdown, in which the application starts the hand-over by
+    // making its member ineligible.
     if (isIneligible() && !(isHandingOver() && ineligible().equals(List.of("application")))) {
       List<String> reasons = ineligible().stream().map(MemberAnswer::explain).toList();
       remarks.add(member.id() + ": not eligible to lead: " + String.join("; ", reasons));
@@ -244,7 +245,7 @@ record MemberAnswer(
 
   /**
    * Returns whether the member is known to be eligible. Also true for a member of preview 1 or 2,
-   * whose report does not include the eligibility.
+   * because those releases do not report eligibility.
    */
   boolean isEligible() {
     return status.isPresent() && !hidesEligibility() && !isIneligible();
@@ -271,7 +272,7 @@ record MemberAnswer(
   }
 
   /**
-   * Returns a sentence for each caution that the member reports. The list is also empty if this
+   * Returns a sentence for each warning that the member reports. The list is also empty if this
    * client has not received the member's report.
    */
   List<String> cautions() {
@@ -347,7 +348,10 @@ record MemberAnswer(
                         times.maxElectionTimeout().toMillis()));
   }
 
-  /** Describes the member's role, without values that change constantly. */
+  /**
+   * Describes the member's role. The description omits values that change constantly, such as the
+   * remaining lease.
+   */
   String describeRole() {
     if (status.isEmpty()) {
       return "unreachable: " + failure.map(Client.NoAnswer::reason).orElse("");

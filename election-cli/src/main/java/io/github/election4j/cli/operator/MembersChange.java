@@ -32,13 +32,15 @@ import java.util.stream.Stream;
 /**
  * Sends a membership change to the current leader, and to each later leader, until the change is
  * complete. The {@link Removal} of a healthy voter is requested only when the leader can perform it
- * immediately. If the removal still fails, the request is withdrawn.
+ * immediately. If the removal nevertheless fails, the request is withdrawn.
  */
 final class MembersChange {
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
-  /** How often the leader's configuration is read while the leader executes the change. */
+  /**
+   * The interval at which the leader's configuration is read while the leader executes the change.
+   */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   /** A new attempt starts only if more than this time remains. */
@@ -53,12 +55,15 @@ final class MembersChange {
    */
   private static final Duration MAX_REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
-  /** The last request reserves the remaining time divided by this number for the reply. */
+  /**
+   * The last request ends early enough for its reply to arrive before the deadline. The margin is
+   * the remaining time divided by this number.
+   */
   private static final int RESERVE = 10;
 
   /**
-   * How often a withdrawal is attempted. An attempt fails if the configuration or the leader
-   * changes at the same moment.
+   * The maximum number of attempts to withdraw a removal. An attempt fails if the configuration or
+   * the leader changes at the same moment.
    */
   private static final int WITHDRAWAL_ATTEMPTS = 3;
 
@@ -79,8 +84,8 @@ final class MembersChange {
    * The context of a change that is applied to many groups.
    *
    * @param rank assigns priorities to the requested members
-   * @param votes whether the member to replace is a voter in at least one group. If so, and the
-   *     member is an observer in another group, an interrupted command has left it in that state
+   * @param votes whether the member to replace is a voter in at least one group. If so, any group
+   *     in which the member is an observer is assumed to result from an interrupted command
    * @param refusals the reply of each leader that refuses admin commands from this machine, by
    *     leader id. Such a leader is sent no further requests, because it logs each refusal
    */
@@ -96,7 +101,10 @@ final class MembersChange {
   private boolean begun;
   private boolean allUnreachable;
 
-  /** Whether a member that is to be added again must first be removed. */
+  /**
+   * Whether a member that is replaced under the same id still has to be removed before it can be
+   * added again.
+   */
   private boolean removing;
 
   /**
@@ -132,8 +140,8 @@ final class MembersChange {
       answer = attemptUntilDecided();
     }
     if (!postponed.isEmpty() && (answer.isDone() || RETRYABLE.contains(answer.outcome()))) {
-      // After a successful preparation, a removal is postponed again only if another operator has
-      // undone that preparation.
+      // The preparatory change (adding or moving voters) has failed, or another operator has undone
+      // it, so the removal is still postponed.
       answer =
           new Answer(
               answer.isDone() ? NOT_FINISHED : answer.outcome(),
@@ -149,8 +157,8 @@ final class MembersChange {
   }
 
   /**
-   * Withdraws an unfinished removal. A leader continues a change until it receives another change,
-   * so this method sends a change that removes no voter.
+   * Withdraws an unfinished removal. A leader keeps working on a change until it receives another
+   * change, so this method sends a change that does not remove any voter.
    */
   private Answer withdraw(Answer failure) throws InterruptedException {
     Client withdrawing = client.with(client.members(), MAX_REQUEST_TIMEOUT);
@@ -193,8 +201,9 @@ final class MembersChange {
   }
 
   /**
-   * Repeats the attempt until the outcome is final or the timeout expires. Each call gets the full
-   * timeout, so a slow removal still leaves time to add the member again.
+   * Repeats the attempt until the outcome is final or the timeout expires. The timeout restarts
+   * with each call of this method, so that there is still time to add a member again after a slow
+   * removal.
    */
   private Answer attemptUntilDecided() throws InterruptedException {
     deadlineNanos = System.nanoTime() + timeout.toNanos();
@@ -287,7 +296,8 @@ final class MembersChange {
       Duration limit = MAX_REQUEST_TIMEOUT.multipliedBy(2);
       List<Member> known = ClusterReport.known(client.members(), current);
       client = client.with(known, left.compareTo(limit) < 0 ? left : limit);
-      // For the verb set, a retry reuses the first list, so that the same members count as new.
+      // For "members set", a retry reuses the list from the first attempt, so that the same members
+      // are treated as new.
       wanted = begun && command.verb() == Verb.SET ? wanted : wantedAfter(current);
       removal = new Removal(current, wanted);
       MemberAnswer view =
@@ -374,9 +384,10 @@ final class MembersChange {
   }
 
   /**
-   * Sends the request, unless this leader has already refused a request. A refusal counts as
-   * success if the group already has the requested members. A command that is run on each machine
-   * in turn therefore succeeds on the last machine.
+   * Sends the request, unless this leader has already refused a request from this machine. A
+   * refusal is treated as success if the group already has the requested members. If the operator
+   * runs the command on one machine after another, the command therefore succeeds on the last
+   * machine.
    */
   private Answer executeUnlessRefused(
       Member leader,

@@ -97,9 +97,9 @@ record MembersEdit(
   }
 
   /**
-   * Returns this edit with the priority for a replacement, unless {@code --priority} is set. The
-   * new member inherits the old member's priority, or keeps its own priority if the old member has
-   * already left.
+   * Returns a copy of this edit in which a replacement member inherits the priority of the member
+   * that it replaces. If the old member has already left, the new member keeps its current
+   * priority. An explicit {@code --priority} takes precedence.
    */
   MembersEdit inheritingFrom(Configuration current) {
     if (verb != Verb.REPLACE || priority.isPresent()) {
@@ -115,7 +115,7 @@ record MembersEdit(
 
   /**
    * Returns the members after the change. With {@code move} and {@code set}, existing members keep
-   * their vote and priority.
+   * their priority and their status as voter or observer.
    */
   List<Member> from(Configuration current) {
     Map<String, Member> known = new LinkedHashMap<>();

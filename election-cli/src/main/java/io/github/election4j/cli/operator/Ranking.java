@@ -25,8 +25,8 @@ final class Ranking {
   private final Map<String, Integer> explicit = new HashMap<>();
 
   /**
-   * Caches the assignment for each set of candidates, because computing an assignment involves all
-   * groups.
+   * Caches the priorities of all groups for each set of candidates, because they can only be
+   * computed for all groups at once.
    */
   private final Map<List<Member>, Map<String, List<Member>>> assignments =
       new ConcurrentHashMap<>();
@@ -63,8 +63,8 @@ final class Ranking {
 
   /**
    * Returns the member's priority if the operator appears to have chosen it. A configuration does
-   * not record the origin of a priority, so a priority counts as explicit if it is the same in all
-   * groups, and is neither the default nor the result of a ranking.
+   * not record the origin of a priority, so a priority is considered explicit if it is the same in
+   * all groups, and is neither the default nor the result of a ranking.
    */
   private Optional<Integer> explicitPriority(
       String id, Map<String, Integer> byGroup, Map<String, List<Member>> current) {

@@ -68,7 +68,8 @@ public final class RecoverSubcommand extends Subcommand {
     }
     List<Member> members =
         ClusterOptions.readAll("--members", arguments.values("members"), arguments);
-    // The library raises a shorter lease, including this zero, to the default lease ceiling.
+    // Zero is a safe default, because the library raises any shorter lease to its default maximum
+    // lease (2 s).
     Duration lease = arguments.get("lease", PropertyValues::duration, Duration.ZERO);
     if (arguments.has("group") && arguments.has("all-groups")) {
       throw new UsageException("--group and --all-groups cannot be used together");

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 
 /**
  * Determines which voters lose their vote in a membership change, and what would delay their
- * removal. A leader keeps working on a request after the command has exited, so a delayed removal
- * would remove a healthy voter at an unexpected time.
+ * removal. Delays matter because a leader keeps working on a request after the command has exited,
+ * and could then remove a healthy voter at an unexpected time.
  */
 record Removal(Configuration current, List<Member> wanted) {
 
@@ -32,8 +32,9 @@ record Removal(Configuration current, List<Member> wanted) {
   }
 
   /**
-   * Returns the leaving voters with which the leader has working contact. A voter whose address is
-   * assigned to another member counts as stopped, even if the leader has not detected that yet.
+   * Returns the leaving voters that the leader can still reach. A voter whose address is being
+   * assigned to another member is considered stopped, even if the leader has not yet detected the
+   * stop.
    */
   List<ConfigurationMember> healthyLeavers(MemberAnswer leader) {
     return leavers().stream()
@@ -46,9 +47,9 @@ record Removal(Configuration current, List<Member> wanted) {
   }
 
   /**
-   * Returns the members to request before the removal: the requested members, with the healthy
-   * leaving voters still included as voters. Empty if no healthy voter leaves, or no voter is added
-   * or moved.
+   * Returns the members for a preparatory change, which adds or moves voters before any healthy
+   * voter is removed. The result consists of the requested members and the healthy voters that are
+   * to leave. It is empty if no healthy voter leaves, or if no voter is added or moved.
    */
   Optional<List<Member>> preparation(MemberAnswer leader) {
     List<ConfigurationMember> kept = healthyLeavers(leader);

@@ -38,8 +38,8 @@ import java.util.stream.Stream;
 final class Replicas {
 
   /**
-   * Limits a probe's DNS lookup. Otherwise a hanging DNS server would fail the liveness probes, and
-   * cause all replicas to be restarted.
+   * The timeout for a health probe's DNS lookup. Without the timeout, a hanging DNS server would
+   * make the liveness probes fail, and all replicas would be restarted.
    */
   private static final Duration PROBE_LOOKUP_TIMEOUT = Duration.ofMillis(500);
 
@@ -77,8 +77,9 @@ final class Replicas {
 
   /**
    * Returns the replicas in the list. If a DNS name has no addresses, the name itself is returned
-   * as a member, which is then reported as unreachable. If the pods cannot be listed, the replica
-   * in this pod is returned, and its reply lists the other replicas.
+   * as a member, which is then reported as unreachable. If the pods cannot be listed, only the
+   * replica in this pod is returned, and the other replicas are later found through its status
+   * reply.
    */
   static List<Member> lookUp(ReplicaList list) {
     List<Member> listed;
@@ -121,9 +122,9 @@ final class Replicas {
   }
 
   /**
-   * Returns the replicas in the address family on which they listen. If a DNS name has both IPv4
-   * and IPv6 addresses, replicas that were configured with IPv6 addresses listen on the IPv6
-   * addresses.
+   * Returns the replicas with the addresses of the IP version on which they listen. If a DNS name
+   * has both IPv4 and IPv6 addresses, the IPv4 addresses are used unless the replicas accept
+   * connections only on their IPv6 addresses.
    */
   private static List<Member> inFamilyInUse(ReplicaList list) {
     List<Member> usual = list.members();
@@ -221,8 +222,9 @@ final class Replicas {
   }
 
   /**
-   * Returns the listed replicas for a probe. Pods are not listed, because the probes of all pods
-   * would put load on the API server. A probe in a pod uses the host name instead.
+   * Returns the addresses in the replica list for a health probe. A Kubernetes list is not queried,
+   * because the probes of all pods would put load on the API server. A probe in a pod finds its
+   * replica by the pod's host name instead.
    */
   private static List<Member> listedForProbe(ReplicaList list) {
     if (list.isPods()) {
@@ -237,9 +239,9 @@ final class Replicas {
   }
 
   /**
-   * Finds the address at which the replica on this machine replies. This may be a local address
-   * other than {@code likely}, if the replica has not yet moved to its listed address, or if it has
-   * moved and the DNS name no longer resolves.
+   * Finds the address at which the replica on this machine replies. This is usually {@code likely}.
+   * It can be another local address if the replica has not yet switched to its listed address, or
+   * if the replica has switched and the DNS name no longer resolves.
    */
   private static Member locate(Member likely, ReplicaList list, Arguments arguments)
       throws UsageException, InterruptedException {

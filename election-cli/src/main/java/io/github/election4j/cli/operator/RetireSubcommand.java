@@ -72,7 +72,8 @@ public final class RetireSubcommand extends Subcommand {
 
   private static int retireOthers(Path state, List<String> kept, Terminal terminal) {
     List<String> onRecord = Election.groupsOnRecord(state);
-    // A mistyped name would retire the group that the operator meant to keep.
+    // Check the names first, because a mistyped name would retire the group that the operator meant
+    // to keep.
     List<String> unknown = without(kept, onRecord);
     if (!unknown.isEmpty()) {
       terminal.printMessage(

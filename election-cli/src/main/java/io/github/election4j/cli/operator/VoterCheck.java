@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 
 /**
  * The check that {@code status --all} applies to one group. The check passes if there is a leader,
- * every voter in the leader's configuration follows that leader and has a vote that counts, and
- * stopping any single voter leaves both a majority and an eligible member. A cluster that is too
- * small to keep a majority or an eligible member is exempt from that requirement, because the check
+ * every voter in the leader's configuration follows that leader and has a valid vote, and stopping
+ * any single voter leaves both a majority and an eligible member. A cluster that is too small to
+ * keep a majority or an eligible member is exempt from the last requirement, because the check
  * would otherwise never allow a restart.
  */
 final class VoterCheck {
@@ -97,8 +97,8 @@ final class VoterCheck {
   /**
    * Returns a sentence for each ineligible member if the leader has no eligible successor. By
    * default, a member hides its eligibility from other machines. If any member is known to be
-   * ineligible, members with hidden eligibility do not count as successors, because an update that
-   * breaks one member is likely to break all members.
+   * ineligible, members with hidden eligibility are assumed to be ineligible too, because an update
+   * that breaks one member is likely to break all members.
    */
   private static List<String> missingSuccessor(Configuration current, ClusterReport report) {
     List<MemberAnswer> candidates = candidates(current, report);
@@ -178,7 +178,7 @@ final class VoterCheck {
     return cautions;
   }
 
-  /** Adds the result to the JSON of one group. */
+  /** Adds the unmet requirements and the members' warnings to the JSON object of one group. */
   static Json addTo(Json group, List<String> missing, List<String> memberCautions) {
     group.put("missing", missing);
     return memberCautions.isEmpty() ? group : group.put("cautions", memberCautions);

@@ -59,8 +59,8 @@ public record ControlGroup(Path folder) {
     return groups.stream()
         .filter(line -> line.startsWith(VERSION_2))
         .map(line -> line.substring(VERSION_2.length()))
-        // Skip a path that leads above the root. Such a group is outside the cgroup namespace of
-        // this process.
+        // Skip a path that contains "/..", because it denotes a group outside the cgroup namespace
+        // of this process.
         .filter(name -> !name.contains("/.."))
         .flatMap(name -> mounts.stream().flatMap(mount -> placeIn(mount, name).stream()))
         .findFirst();
@@ -70,7 +70,8 @@ public record ControlGroup(Path folder) {
     if (!mount.contains(" - cgroup2 ")) {
       return Optional.empty();
     }
-    // The fourth field is the mounted directory, the fifth the mount point.
+    // In a line of mountinfo, the fourth field is the mounted directory, and the fifth field is the
+    // mount point.
     String[] words = mount.split(" ", -1);
     Path root = Path.of(words[3]);
     Path group = Path.of(name);
@@ -87,7 +88,7 @@ public record ControlGroup(Path folder) {
       }
       group.delete();
     } catch (IOException notAllowed) {
-      // Handled like a group without a writable cgroup.kill: no control group is used.
+      // Continue without a control group, as in the case where cgroup.kill is not writable.
     }
     return Optional.empty();
   }
@@ -177,7 +178,7 @@ public record ControlGroup(Path folder) {
       try {
         Files.deleteIfExists(group);
       } catch (IOException inUse) {
-        // The group remains as an empty directory until the next boot.
+        // Give up. The control group then remains as an empty directory until the next boot.
         return;
       }
     }

@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A program that does not run until {@link #go} is called, so that the member and the supervisor
- * have its process id beforehand. Until then, a shell waits in that process, and exits if its
- * parent dies.
+ * A program whose process is created first, but which does not run until {@link #go} is called. The
+ * member and the supervisor therefore know the process id before the program runs. Until then, the
+ * process is a waiting shell, which exits if its parent dies.
  */
 public final class GatedProgram {
 
@@ -48,8 +48,8 @@ public final class GatedProgram {
   private static final String DEFAULT_PATH = "/usr/bin:/bin";
 
   /**
-   * Matches the variable names that every shell passes on. dash and busybox drop variables with
-   * other names.
+   * Matches the names of environment variables that every shell passes on to its children. dash and
+   * busybox drop variables with other names.
    */
   private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
@@ -66,7 +66,8 @@ public final class GatedProgram {
     this.gated = gated;
     relay = piped ? Optional.of(relay(output(process, host))) : Optional.empty();
     pipe = host.proc("").filter(proc -> gated).flatMap(proc -> InheritedPipe.of(process, proc));
-    // Create the group before the program runs, so that all its child processes are in the group.
+    // Create the control group before the program runs, so that all its child processes are in the
+    // group.
     controlGroup = gated ? ControlGroup.with(process.pid()) : Optional.empty();
   }
 
@@ -87,7 +88,7 @@ public final class GatedProgram {
       words.addAll(builder.command());
       builder.command(words);
     } else if (host == HostSystem.WINDOWS) {
-      // Otherwise ProcessBuilder may refuse a quoted argument that contains a quote.
+      // Without this property, ProcessBuilder may refuse a quoted argument that contains a quote.
       System.setProperty("jdk.lang.Process.allowAmbiguousCommands", "true");
       builder.command(WindowsArguments.quoteAll(builder.command()));
     }
@@ -96,8 +97,8 @@ public final class GatedProgram {
   }
 
   /**
-   * Throws if the program is missing or not executable. The shell would report that only through
-   * its exit status.
+   * Throws if the program is missing or not executable. Without this check, the shell would report
+   * the problem only through its exit status.
    */
   private static void requireProgram(String program, Map<String, String> environment)
       throws IOException {
@@ -130,7 +131,7 @@ public final class GatedProgram {
     return process;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // The callback onEnd has no result.
+  @SuppressWarnings("FutureReturnValueIgnored") // The future is unused: onEnd has no result.
   public void go(Runnable onEnd) throws IOException {
     process.onExit().thenRun(onEnd);
     if (gated) {
@@ -178,8 +179,8 @@ public final class GatedProgram {
   }
 
   /**
-   * Opens a second read end of the program's output pipe, if possible. Java closes its own read end
-   * when the process exits, although child processes may still be writing.
+   * Opens a second read end of the program's output pipe, if possible, because Java closes its own
+   * read end when the process exits, although child processes may still be writing.
    */
   private static InputStream output(Process process, HostSystem host) {
     Optional<Path> descriptor = host.proc(process.pid() + "/fd/1");
@@ -215,7 +216,8 @@ public final class GatedProgram {
         }
       } while (next >= 0);
     } catch (IOException readerIsGone) {
-      // The program gets the error at its next write, as if it wrote to standard output itself.
+      // The pipe is now closed, so the program's next write fails, just as it would if the program
+      // wrote to standard output directly.
     }
   }
 }

@@ -36,17 +36,23 @@ public enum HostSystem {
     return this == WINDOWS ? Optional.empty() : Optional.of(Path.of(path));
   }
 
-  /** The shell at {@code /bin/name}, if it is installed. */
+  /**
+   * Returns the path of the shell {@code name} in {@code /bin}, or empty if the shell is not
+   * installed.
+   */
   Optional<Path> shell(String name) {
     return unixPath("/bin/" + name).filter(Files::isExecutable);
   }
 
-  /** A path below Linux's {@code /proc}, which need not exist. */
+  /**
+   * Returns a path below {@code /proc}, or empty on systems other than Linux. The path need not
+   * exist.
+   */
   Optional<Path> proc(String path) {
     return this == LINUX ? Optional.of(Path.of("/proc", path)) : Optional.empty();
   }
 
-  /** Whether a child process can be found after its parent has exited. */
+  /** Returns whether a child process can be found after its parent has exited. */
   public boolean findsDetachedChildren() {
     return proc("self/fd").filter(Files::isDirectory).isPresent();
   }

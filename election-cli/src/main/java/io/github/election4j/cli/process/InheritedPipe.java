@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 record InheritedPipe(Path proc, Path name, OutputStream end, CompletableFuture<Boolean> ended) {
 
   /**
-   * The file descriptor of the read end. Shells can redirect this descriptor, and scripts rarely
-   * use it.
+   * The file descriptor of the read end. This number was chosen because shells can redirect it, and
+   * scripts rarely use it.
    */
   static final int DESCRIPTOR = 9;
 
   /**
-   * Opens a second write end of the process's standard input. Java closes its own write end when
-   * the process exits, although child processes may still be running.
+   * Opens a second write end of the pipe to the process's standard input, because Java closes its
+   * own write end when the process exits, although child processes may still be running.
    */
   static Optional<InheritedPipe> of(Process process, Path proc) {
     Optional<Path> name = linkOf(descriptors(proc, process.pid()).resolve("0"));

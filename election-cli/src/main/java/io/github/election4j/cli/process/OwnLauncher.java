@@ -73,7 +73,7 @@ public final class OwnLauncher {
         environment.put(entry.substring(0, equals), entry.substring(equals + 1));
       }
     }
-    // An empty value means the same as a missing variable.
+    // Remove an empty LC_ALL, which has the same meaning as an unset LC_ALL.
     if (environment.getOrDefault("LC_ALL", "").isEmpty()) {
       environment.remove("LC_ALL");
     }

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 
 /**
  * Terminates all processes of a program. Some processes may be invisible to this JVM, so the
- * program counts as ended only if all visible processes have exited, the inherited pipe is closed,
- * and the control group is empty. On a system that hides processes, the process group must also be
- * empty. Not thread-safe.
+ * program is considered terminated only if all visible processes have exited, the inherited pipe is
+ * closed, and the control group is empty. On a system that hides processes, the process group must
+ * also be empty. Not thread-safe.
  */
 public final class ProgramProcesses {
 
@@ -29,8 +29,8 @@ public final class ProgramProcesses {
   public static final Duration KILL_TIMEOUT = Duration.ofMillis(750);
 
   /**
-   * The minimum interval between searches for invisible processes. Searches are limited because
-   * each search starts a process.
+   * The minimum interval between searches for processes that this JVM cannot see. The searches are
+   * rate-limited because each search starts a shell process.
    */
   private static final long SEARCH_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
@@ -38,8 +38,8 @@ public final class ProgramProcesses {
   private static final int CAP_SYS_PTRACE = 19;
 
   /**
-   * How often to try listing processes. On macOS, the listing occasionally fails while the number
-   * of processes is growing.
+   * The maximum number of attempts to list processes. On macOS, the listing occasionally fails
+   * while the number of processes is growing.
    */
   private static final int LISTING_ATTEMPTS = 10;
 
@@ -47,8 +47,8 @@ public final class ProgramProcesses {
     ENDED,
     ENDING,
     /**
-     * SIGKILL has been due for at least {@code KILL_TIMEOUT}, and some processes may still be
-     * running.
+     * At least {@code KILL_TIMEOUT} has passed since the grace period expired, and some processes
+     * may still be running.
      */
     STUCK
   }
@@ -136,7 +136,8 @@ public final class ProgramProcesses {
       return false;
     }
     searchedAtNanos = Optional.of(now);
-    // Only "No such process" proves that the process group is empty. A permission error does not.
+    // Only the error "No such process" shows that the process group is empty. After a permission
+    // error, processes may remain.
     if (noneLeft && signalGroup("0").contains("No such process")) {
       return true;
     }
@@ -150,7 +151,7 @@ public final class ProgramProcesses {
       try {
         return process.descendants().toList();
       } catch (RuntimeException notListed) {
-        // The JDK throws a plain RuntimeException for a failed system call.
+        // Try again. The JDK reports a failed system call with a plain RuntimeException.
       }
     }
     childrenUnknown |= process.isAlive();
@@ -173,9 +174,9 @@ public final class ProgramProcesses {
   }
 
   /**
-   * Returns whether the process is a zombie. On Linux, only a zombie has no command. Other systems
-   * also hide the command of another user's process, so on those systems a zombie counts as running
-   * until it is reaped.
+   * Returns whether the process is a zombie. On Linux, a zombie is recognized by its missing
+   * command line. Other systems also hide the command line of another user's process, so on those
+   * systems a zombie is considered running until it is reaped.
    */
   private boolean isZombie(ProcessHandle process) {
     ProcessHandle.Info info = process.info();

@@ -60,7 +60,8 @@ public final class LeaderProgram implements AutoCloseable {
   private static final Duration MIN_TENURE = Duration.ofSeconds(1);
 
   /**
-   * The minimum number of renewals that are sent to the supervisor within the duration of a lease.
+   * The minimum number of times per lease duration that the member sends the renewed lease to the
+   * supervisor.
    */
   private static final int RENEWALS_PER_LEASE = 4;
 
@@ -82,9 +83,9 @@ public final class LeaderProgram implements AutoCloseable {
   private static final int STATUS_OF_KILLED = 137;
 
   /**
-   * The exit status if the program cannot be stopped. After any other exit status the member may be
-   * restarted, but after this status it must not be restarted while the old program is still
-   * running.
+   * The exit status of this process if the program cannot be stopped. The status is distinct
+   * because, unlike after other exits, the member must not be restarted while the old program is
+   * still running.
    */
   private static final int EXIT_PROGRAM_STUCK = 4;
 
@@ -116,7 +117,7 @@ public final class LeaderProgram implements AutoCloseable {
    * Starts the supervisor, but not yet the program. A single thread passes all of the supervisor's
    * reports to {@code reports}.
    */
-  @SuppressWarnings("FutureReturnValueIgnored") // Closing the socket has no result.
+  @SuppressWarnings("FutureReturnValueIgnored") // The future of socket.close() has no result.
   public LeaderProgram(
       Plan plan, boolean lines, Consumer<SupervisorMessage> reports, Terminal terminal)
       throws UsageException {
@@ -133,8 +134,8 @@ public final class LeaderProgram implements AutoCloseable {
       throw new UsageException(
           "Cannot start the program's supervisor process: " + UsageException.describe(impossible));
     }
-    // This also starts the executor's thread now, because starting a thread may be impossible by
-    // the time of the first instruction.
+    // This call also starts the executor's thread, because the system may be unable to start a
+    // thread later, when the first instruction is sent.
     instructions.execute(this::sendProgram);
     reader = Thread.ofPlatform().daemon().name("supervisor-reports").start(this::readReports);
     supervisor.onExit().thenRun(socket::close);
@@ -145,7 +146,7 @@ public final class LeaderProgram implements AutoCloseable {
     try {
       ProgramArguments.write(plan.program(), supervisor.getOutputStream());
     } catch (IOException supervisorIsGone) {
-      // readReports also detects that the supervisor has exited, and handles that case.
+      // readReports() also detects that the supervisor has exited, and handles that case.
     }
   }
 
@@ -206,15 +207,15 @@ public final class LeaderProgram implements AutoCloseable {
 
   /**
    * Runs the program whenever {@code member} leads. {@code heartbeatInterval} is the configured
-   * interval, without stretching.
+   * interval, before any automatic lengthening of the timeouts.
    */
   public void lead(String group, Supplier<String> id, Election member, Duration heartbeatInterval) {
     RestartBackOff backOff = new RestartBackOff();
     try {
       member.whileLeader(
           leadership -> {
-            // A supervisor that is still starting may read the instruction after the lease in it
-            // has expired. In that case, retry with the renewed lease.
+            // A supervisor that is still starting may read the RUN instruction only after the lease
+            // deadline in that instruction has passed. In that case, retry with the renewed lease.
             Run run;
             do {
               run = new Run(group, id.get(), member, leadership);
@@ -255,14 +256,16 @@ public final class LeaderProgram implements AutoCloseable {
       }
     } finally {
       end(run);
-      // Waits even if this thread is interrupted: the lease must outlast the program.
+      // Wait even if this thread is interrupted, because the lease must not be released before the
+      // program has exited.
       onOver(run, run.over.join(), leadership, backOff);
     }
   }
 
   /**
    * Returns the {@link System#nanoTime} at which the lease expires. The clock is read before the
-   * remaining time, because a pause between the two readings would otherwise extend the lease.
+   * remaining time. In the opposite order, a pause between the two readings would make the result
+   * later than the real expiry.
    */
   private static long endOfLease(Leadership leadership) {
     long now = System.nanoTime();
@@ -272,8 +275,8 @@ public final class LeaderProgram implements AutoCloseable {
   /**
    * Returns the time until the next renewal is sent to the supervisor. The supervisor's deadline
    * lags behind the lease by up to this time, which shortens the pause that the program can
-   * survive. Even a stretched lease is therefore sent at least once per configured heartbeat
-   * interval.
+   * survive. A renewal is therefore sent at least once per configured heartbeat interval, even if
+   * the lease has been lengthened automatically.
    */
   static long untilRenewalNanos(Duration leaseLeft, Duration heartbeatInterval) {
     return Math.min(leaseLeft.toNanos() / RENEWALS_PER_LEASE, heartbeatInterval.toNanos());
@@ -281,8 +284,8 @@ public final class LeaderProgram implements AutoCloseable {
 
   private void start(Run run) {
     running.put(run.group, run);
-    // Check after registering the run. onGone sets the flag before it reads the runs, so at least
-    // one of the two methods handles this run.
+    // Check the flags after registering the run. onGone() sets its flag before it reads the
+    // registered runs, so either onGone() or this method handles the run.
     if (!gone && !closed) {
       instruct(Kind.RUN, run);
     } else if (running.remove(run.group, run)) {
@@ -321,7 +324,7 @@ public final class LeaderProgram implements AutoCloseable {
             run.message(kind, run.leaseUntilNanos, kind == Kind.RUN ? run.id : "")
                 .write(supervisor.getOutputStream());
           } catch (IOException supervisorIsGone) {
-            // readReports also detects that the supervisor has exited, and handles that case.
+            // readReports() also detects that the supervisor has exited, and handles that case.
           }
         });
   }
@@ -355,7 +358,7 @@ public final class LeaderProgram implements AutoCloseable {
 
   /**
    * Returns whether no other member can take over. Among replicas even an observer can take over,
-   * because the leader makes it a voter.
+   * because the leader promotes the observer to a voter.
    */
   private boolean isAlone(Election member) {
     return member.status().members().stream()
@@ -366,7 +369,7 @@ public final class LeaderProgram implements AutoCloseable {
 
   /**
    * Makes the member ineligible for the duration of {@code pause}. An ineligible member hands over
-   * and is skipped in elections, so every other member gets a turn to run the program.
+   * and is skipped in elections, so the other members can try to run the program.
    */
   private void stayOut(Run run, long status, Duration pause) {
     run.member.eligible(false);
@@ -384,9 +387,10 @@ public final class LeaderProgram implements AutoCloseable {
     try {
       member.resign(HAND_OVER_TIMEOUT);
     } catch (NotLeaderException | IllegalStateException leadsNoMore) {
-      // Another member may lead now, as intended.
+      // This member no longer leads, so the hand-over is unnecessary.
     } catch (TimeoutException nobodyTookOver) {
-      // This member has resigned and takes part in the next election.
+      // No other member took over in time. This member has still resigned, and takes part in the
+      // next election.
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
@@ -473,8 +477,8 @@ public final class LeaderProgram implements AutoCloseable {
   }
 
   /**
-   * Stops the supervisor and its programs. The supervisor is killed if it does not exit in time
-   * although no program is running. Idempotent.
+   * Stops the supervisor and its programs. If the supervisor does not exit in time and no program
+   * is running, the supervisor is killed. Idempotent.
    */
   @Override
   public void close() {

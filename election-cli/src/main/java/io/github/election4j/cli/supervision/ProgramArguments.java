@@ -24,7 +24,7 @@ final class ProgramArguments {
     DataOutputStream out = new DataOutputStream(stream);
     out.writeInt(words.size());
     for (String word : words) {
-      // writeUTF cannot be used, because it is limited to 64 KiB.
+      // writeUTF() cannot be used, because it is limited to 64 KiB.
       out.writeInt(word.length());
       out.writeChars(word);
     }

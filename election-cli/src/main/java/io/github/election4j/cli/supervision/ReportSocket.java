@@ -100,7 +100,7 @@ record ReportSocket(ServerSocketChannel server, Path path) implements Closeable 
     try {
       server.close();
     } catch (IOException nothingToBeDone) {
-      // The socket is not needed after this.
+      // Ignore the failure, because the socket is no longer needed.
     }
     delete(path);
   }
@@ -110,7 +110,7 @@ record ReportSocket(ServerSocketChannel server, Path path) implements Closeable 
       Files.deleteIfExists(path);
       Files.deleteIfExists(path.getParent());
     } catch (IOException leftBehind) {
-      // The operating system cleans its temporary directory.
+      // Ignore the failure, because the operating system eventually cleans its temporary directory.
     }
   }
 }

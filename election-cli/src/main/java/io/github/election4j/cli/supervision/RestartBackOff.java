@@ -10,8 +10,8 @@ import java.time.Duration;
 final class RestartBackOff {
 
   /**
-   * The first delay, which is long enough for the other members to try. If the program fails on all
-   * of three members, it is started 9 times in the first minute.
+   * The first delay, which is long enough for the other members to try running the program. If the
+   * program keeps failing in a cluster of three members, it is started 9 times in the first minute.
    */
   private static final Duration FIRST = Duration.ofSeconds(10);
 
@@ -22,7 +22,7 @@ final class RestartBackOff {
 
   private static final Duration MAX = Duration.ofMinutes(5);
 
-  /** A run of at least this duration counts as successful, and resets the back-off. */
+  /** A run of at least this duration is considered successful, and resets the back-off. */
   private static final Duration GOOD_RUN = Duration.ofMinutes(1);
 
   /**
@@ -31,7 +31,10 @@ final class RestartBackOff {
    */
   private volatile Duration latest = Duration.ZERO;
 
-  /** Called at the end of every run, before {@link #afterFailure}. */
+  /**
+   * Resets the back-off if the run lasted at least {@link #GOOD_RUN}. Called at the end of every
+   * run, before {@link #afterFailure}.
+   */
   void onRunEnded(Duration ran) {
     if (ran.compareTo(GOOD_RUN) >= 0) {
       latest = Duration.ZERO;

@@ -47,10 +47,10 @@ public final class Supervision {
   /** The exit status that a shell reports for a program that it cannot start. */
   static final int CANNOT_START = 127;
 
-  /** How often to check the processes of a program that is being terminated. */
+  /** The interval between checks of the processes of a program that is being terminated. */
   static final long POLL_NANOS = Duration.ofMillis(10).toNanos();
 
-  /** Replaces {@link #POLL_NANOS} after the program has been reported as stuck. */
+  /** Used instead of {@link #POLL_NANOS} after the program has been reported as stuck. */
   private static final long STUCK_POLL_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
@@ -163,7 +163,7 @@ public final class Supervision {
         end(MEMBER);
       }
       default -> {
-        // The other kinds need only the call of check that follows each message.
+        // The other kinds only wake this thread, which calls check() after processing the messages.
       }
     }
   }
@@ -290,8 +290,8 @@ public final class Supervision {
     try {
       report.write(reports);
     } catch (IOException memberIsGone) {
-      // The main method also detects the member's exit, when standard input is closed, and handles
-      // it.
+      // main() also detects the member's exit, when standard input is closed, and handles that
+      // case.
     }
   }
 

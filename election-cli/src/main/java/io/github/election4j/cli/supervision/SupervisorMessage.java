@@ -13,9 +13,9 @@ import java.io.OutputStream;
 /**
  * A message between a member and the supervisor of its programs, or within the supervisor.
  *
- * <p>The end of a lease is sent as a value of {@link System#nanoTime}, because a relative time
- * would extend the lease by the time that the message spends in the pipe. Both processes run the
- * same JVM binary on the same host, and that JVM reads the system's monotonic clock, so their
+ * <p>The expiry time of a lease is sent as a value of {@link System#nanoTime}, because a relative
+ * time would extend the lease by the time that the message spends in the pipe. Both processes run
+ * the same JVM binary on the same host, and that JVM reads the system's monotonic clock, so their
  * values can be compared.
  */
 public record SupervisorMessage(Kind kind, String group, long term, long number, String text) {
@@ -23,16 +23,16 @@ public record SupervisorMessage(Kind kind, String group, long term, long number,
   private static final int MAX_TEXT_LENGTH = 2_000;
 
   /**
-   * The kinds of messages. The comment on each kind defines its {@code number}. Unless stated
-   * otherwise, {@code text} is a human-readable description.
+   * The kinds of messages. The comment on each kind explains the meaning of the message's {@code
+   * number}. Unless stated otherwise, {@code text} is a human-readable description.
    */
   public enum Kind {
     /**
-     * Starts the program, unless it is already running. {@code number} is the end of the lease, and
-     * {@code text} is the member's id.
+     * Instructs the supervisor to start the program, unless the program is already running. {@code
+     * number} is the time at which the lease expires, and {@code text} is the member's id.
      */
     RUN,
-    /** The lease was renewed. {@code number} is the new end of the lease. */
+    /** The lease was renewed. {@code number} is the new expiry time of the lease. */
     RENEW,
     END,
     /**
