@@ -29,9 +29,7 @@ public record JobRecord(
   static final int MAX_SCHEDULE_LENGTH = 96;
 
   /**
-   * The name of the one record that belongs to no job. A new leader writes this record if it is in
-   * doubt, which means that the records may lack ticks that have started. The record covers the
-   * time up to the start of that leadership. It {@linkplain #isClosed is closed}, so no version of
+   * The name of the only record that does not belong to a job. A new leader writes this record if it is <em>in doubt</em>, which means that earlier leaders may have started ticks that are missing from the records. The record stores the start time of the new leadership, up to which the doubt applies. The record {@linkplain #isClosed is closed}, so no version of
    * the library lists it as a job.
    */
   public static final String DOUBT = "\0doubt";
@@ -59,10 +57,10 @@ public record JobRecord(
    * Determines which ticks of a job are left to run.
    *
    * @param covered no tick up to this time may start, except for {@code open}
-   * @param next the first tick after {@code covered}, by the schedule of the leader
+   * @param next the first tick after {@code covered}, according to the leader's schedule
    * @param open the latest tick that has started, unless a run has since succeeded or failed, or
    *     the tick was given up
-   * @param crashes how many starts of {@code open} have had an unknown outcome
+   * @param crashes how many runs of the tick {@code open} have had an unknown outcome
    */
   public record Plan(Instant covered, Optional<Instant> next, Optional<Instant> open, int crashes) {
 
@@ -118,7 +116,7 @@ public record JobRecord(
     return new JobRecord(name, schedule, version, plan, Optional.of(run), lastOutcome, success);
   }
 
-  /** Returns a copy in which the latest run, if any, has ended, and which has the given outcome. */
+  /** Returns a copy of this record with the given outcome, in which the latest run, if any, is marked as ended. */
   public JobRecord ended(Outcome outcome, Optional<Success> newSuccess) {
     Optional<Start> ended =
         start.map(run -> new Start(run.scheduledTime, run.startTime, run.memberId, run.term, true));
@@ -138,7 +136,7 @@ public record JobRecord(
   }
 
   /**
-   * Returns whether the job has {@code atLeastOnceWithin}. Also returns true if {@code schedule}
+   * Returns whether the job's schedule uses {@code atLeastOnceWithin}. Also returns true if {@code schedule}
    * may have been truncated, because the missing part may contain that option.
    */
   public boolean mayRepeat() {
@@ -153,7 +151,7 @@ public record JobRecord(
     return mayRepeat() && lastOutcome.equals(Optional.of(Outcome.INTERRUPTED));
   }
 
-  /** Whether a description differs from this record's at most in its initial delay and window. */
+  /** Returns whether {@code description} describes the same ticks as this record's {@code schedule}. The initial delay and {@code atLeastOnceWithin} are ignored. */
   public boolean hasTicksOf(String description) {
     return schedule.startsWith(description.replaceFirst(", (after|at least once within) P.*", ""));
   }

@@ -7,11 +7,11 @@ package io.github.election4j.internal.records;
 import java.util.OptionalLong;
 
 /**
- * Tracks the signs of life of a <em>legacy</em> leader, which keeps no records because its version
+ * Tracks when a <em>legacy</em> leader was last known to be alive. A legacy leader does not keep job records, because its version
  * of the library or its transport does not support envelopes (design, section 10 rule 8). Such a
- * leader is assumed to have run all ticks up to its last sign of life.
+ * leader is assumed to have run all ticks up to that time.
  *
- * <p>The executor reports the signs of life, and the other methods run on the worker that schedules
+ * <p>The executor reports heartbeats and disconnections, and the other methods run on the worker that schedules
  * the jobs.
  */
 public final class LegacyMembers {
@@ -27,7 +27,7 @@ public final class LegacyMembers {
   private volatile long legacyTerm = -1;
 
   /**
-   * The time of the last sign of life of the latest legacy leader. It is set when a heartbeat of a
+   * When the latest legacy leader was last known to be alive. This field is set when a heartbeat of a
    * later term arrives.
    */
   private volatile OptionalLong earlierNanos = OptionalLong.empty();
@@ -41,7 +41,7 @@ public final class LegacyMembers {
     heardNanos = nowNanos;
   }
 
-  /** Records that the transport has repeated the latest heartbeat. */
+  /** Records that the leader was still alive at {@code atNanos}, for example because the transport has received a repeat of the leader's latest heartbeat. */
   public void onBeat(long atNanos) {
     if (atNanos - heardNanos > 0) {
       heardNanos = atNanos;

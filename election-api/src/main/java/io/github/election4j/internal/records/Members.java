@@ -27,7 +27,7 @@ public record Members(
   }
 
   /**
-   * Returns whether a sender has presented its recorded identity, or has no recorded identity.
+   * Returns whether {@code identity} matches the identity that the configuration records for {@code sender}. Also returns true if no identity is recorded.
    * Safety: without TLS, anyone can claim the leader's id and learn the leader's term, but only
    * members know the leader's identity (design, section 12 rule 1).
    */

@@ -5,7 +5,7 @@
 package io.github.election4j.internal.records;
 
 /**
- * The result of a new leader's read: whether the records contain all ticks that earlier leaders
+ * The result of a new leader's initial read of the job records. It indicates whether the records contain all ticks that earlier leaders
  * have started.
  */
 public sealed interface ReadResult {
@@ -17,7 +17,7 @@ public sealed interface ReadResult {
   record InDoubt() implements ReadResult {}
 
   /**
-   * An earlier leader kept no records, and is assumed to have run all ticks up to the monotonic
+   * An earlier leader did not keep job records, and is assumed to have run all ticks up to the monotonic
    * time {@code nanos}.
    */
   record AssumedUntil(long nanos) implements ReadResult {}

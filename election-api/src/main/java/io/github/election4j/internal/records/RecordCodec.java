@@ -59,7 +59,7 @@ public final class RecordCodec {
    */
   private static final int FIXED_BYTES = 128;
 
-  /** The kinds of messages. The index in this list, plus 1, is the kind of the envelope. */
+  /** The kinds of messages. A kind's index in this list, plus 1, is its code in the envelope. */
   private static final List<Kind> KINDS =
       List.of(
           Kind.READ,

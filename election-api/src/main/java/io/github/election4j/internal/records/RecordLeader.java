@@ -32,7 +32,7 @@ public final class RecordLeader {
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * The first pause before a call is retried while a tick or the read is waiting. It applies after
+   * The initial delay before a call is retried while a tick, or the initial read of the records, is waiting for the peer. The delay applies after
    * a failed call, and after a call that was {@link PeerState#TOO_EARLY}.
    */
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -44,22 +44,21 @@ public final class RecordLeader {
      * record that is still unread.
      */
     READING,
-    /** The records may lack a tick, so the peers are not told to rely on them. */
+    /** A tick that has started may be missing from the records, so the leader does not mark the records as complete when it sends them. */
     IN_DOUBT,
     /** The records are complete, so a peer that has received all of them may rely on them. */
     COMPLETE,
-    /** The leader makes no further claim in this term, and sends its records marked as final. */
+    /** The leader will not claim any more ticks in this term, and sends its records marked as final. */
     FLUSHING
   }
 
   /** The state of a peer, according to the result of the latest call. */
   private enum PeerState {
     RESPONSIVE,
-    /** The call has reached the peer before the first heartbeat, and is repeated soon. */
+    /** The latest call reached the peer before this leader's first heartbeat, and is retried soon. */
     TOO_EARLY,
     /**
-     * The latest call has failed. The peer is sent messages without records, with growing pauses,
-     * until it answers.
+     * The latest call has failed. Until the peer replies, the leader sends it messages without records, at increasing intervals.
      */
     FAILING,
     /** The peer does not support envelopes, and is not called again until it restarts. */
@@ -84,7 +83,7 @@ public final class RecordLeader {
   private Phase phase = Phase.READING;
   private ReadResult result = new ReadResult.InDoubt();
 
-  /** The voters must get the records up to this position without delay. */
+  /** The records up to this position in the store must be sent to the voters immediately. */
   private long urgentPosition;
 
   /**
@@ -110,8 +109,9 @@ public final class RecordLeader {
 
   void update(Configuration current, long nowNanos) {
     tryEndRead();
-    // Keep the old configuration while the read waits for a reply. The previous leader has the
-    // newest records, and if it is leaving, it may be removed before its reply arrives.
+    // Keep the old configuration while a peer's records are still being read. The previous leader
+    // has the newest records, and if it is shutting down, it may be removed from the configuration
+    // before its reply arrives.
     if (!isReading() || !awaitsAnswer()) {
       setConfiguration(current, nowNanos);
     }
@@ -153,8 +153,7 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns whether the given number of other voters is a majority. This leader is counted in
-   * addition if {@code withSelf} is true and the leader is a voter.
+   * Returns whether the given number of other voters is a majority. This leader is added to that number if {@code withSelf} is true and the leader is a voter.
    */
   private boolean isMajority(int others, boolean withSelf) {
     return others + (withSelf && configuration.isVoter(self) ? 1 : 0) >= configuration.quorum();
@@ -163,9 +162,9 @@ public final class RecordLeader {
   // ---- reading
 
   /**
-   * Ends the read as soon as the records are certain to be complete. Otherwise the read ends when a
+   * Ends the {@link Phase#READING} phase as soon as the records are certain to be complete. Otherwise the phase ends when a
    * majority and every reachable member have answered. Members without a vote do not count towards
-   * a majority, but they are read because they may hold the only remaining records.
+   * a majority, but their records are read because they may hold the only remaining records.
    */
   private void tryEndRead() {
     if (!isReading() || configuration.members().isEmpty()) {
@@ -178,13 +177,13 @@ public final class RecordLeader {
             || hasPreviousTerm(store.memory())
             || anyPeer(peer -> peer.answer.filter(this::hasPreviousTerm).isPresent());
     if (certain || (isMajority(voters(peer -> !peer.isUnread()), true) && !awaitsAnswer())) {
-      // If this process has followed a leader, the cluster is not new. That leader may have been
-      // removed, and then counts as a member that has not answered.
+      // If this process has followed a leader, the cluster is not new. That leader may since have
+      // been removed from the configuration, so it is treated as a member that has not answered.
       boolean isNewCluster = store.isEmpty() && !anyPeer(Peer::isUnread) && !hasFollowed;
       OptionalLong assumedNanos = legacy.ranUntilNanos();
-      // A legacy voter cannot be read, so the leader relies on the heartbeats and records that this
-      // process has received. A process that has just started has received none, and its saved
-      // records may be old.
+      // A legacy voter has no records to read, so the leader relies on the heartbeats and records
+      // that this process has received. A process that has just started has received none, and its
+      // saved records may be old.
       boolean hasWitnessed = hasFollowed || store.memory().configuration() > 0;
       if (certain
           || isNewCluster
@@ -220,8 +219,7 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns whether a store is complete for the previous term. Only leaders write, so such a store
-   * has all records.
+   * Returns whether {@code memory} describes a store that contains every claim of the previous term. Only leaders write records, so such a store is up to date.
    */
   private boolean hasPreviousTerm(Memory memory) {
     return memory.completeTerm() > 0 && memory.completeTerm() == term - 1;
@@ -231,14 +229,13 @@ public final class RecordLeader {
     return phase == Phase.READING;
   }
 
-  /** Returns the result of the read. Call this method only after the read has ended. */
+  /** Returns the result of reading the other members' records. Call this method only after the read has ended. */
   public ReadResult result() {
     return result;
   }
 
   /**
-   * If this leader is in doubt, records that any tick up to {@code gained} may have started. Later
-   * leaders rely on this leader's records, so they must inherit the doubt, even for jobs that this
+   * If the records may be incomplete, writes the {@link JobRecord#DOUBT} record, which indicates that any tick up to {@code gained} may have started. Later leaders rely on this leader's records, so they need this information too, even for jobs that this
    * leader has not scheduled. Call this method before any other write.
    */
   public void recordDoubt(Instant gained) {
@@ -277,7 +274,7 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns whether a majority holds the records up to a position. Legacy voters cannot confirm
+   * Returns whether a majority of the voters has stored the records up to a position. Legacy voters cannot confirm
    * records, so they count towards the majority once every other voter has either confirmed the
    * position or failed.
    */
@@ -289,8 +286,7 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns a number that changes whenever the read advances, or the position that a majority holds
-   * advances. Returns empty if neither the read nor an urgent write is waiting for the voters.
+   * Returns a number that changes whenever the initial read of the records makes progress, or a majority confirms further records. Returns empty if neither the read nor an urgent write is waiting for the voters.
    */
   OptionalLong progress() {
     if (isReading()) {
@@ -311,8 +307,7 @@ public final class RecordLeader {
   }
 
   /**
-   * Sends all records at once, marked as final, which means that no further claim follows in this
-   * term. The successor may then rely on these records after this leader has stopped. Returns true
+   * Sends all records at once, marked as final, which means that this leader will not claim any more ticks in this term. The successor may then rely on these records after this leader has stopped. Returns true
    * when a majority has confirmed the final records, or when all remaining voters are failing or
    * are legacy members.
    */

@@ -37,7 +37,7 @@ public final class RecordStore {
   private static final int RECORD_BYTES = 600;
 
   /**
-   * How long an overdue record is kept. If a deployment removes a job, a rollback within this time
+   * How long the record of an overdue job is kept. If a deployment removes a job, a rollback within this time
    * still finds the job's record.
    */
   private static final Duration RETENTION = Duration.ofDays(1);
@@ -71,12 +71,11 @@ public final class RecordStore {
   }
 
   /**
-   * Loads the records from a file, and keeps that file up to date. Safety: the file may lack the
-   * latest claims, so the store's {@link Memory} stays empty.
+   * Loads the records from a file, and keeps that file up to date. Safety: the latest claimed ticks may be missing from the file, so the store's {@link Memory} stays empty, and the store is not regarded as complete.
    */
   public void restore(RecordFile file) {
     // The DOUBT record is not saved. A restarted member either receives that record from its
-    // leader, or becomes a leader that is in doubt itself.
+    // leader, or becomes the leader and writes a new DOUBT record.
     Predicate<JobRecord> isSaved = record -> !record.name().equals(JobRecord.DOUBT);
     file.open(() -> byName.values().stream().map(Entry::record).filter(isSaved))
         .forEach(this::merge);
@@ -148,7 +147,8 @@ public final class RecordStore {
         // Evict down to 90% of the limit, so that each further record does not cause another scan.
         Predicate<JobRecord> evictable =
             old -> bytes > MAX_BYTES / 10 * 9 && !isKept.test(old.name());
-        // Evict closed jobs first, because losing the record of any other job can repeat a tick.
+        // Evict the records of closed jobs first, because losing any other record can cause a tick
+        // to run twice.
         removeIf(evictable.and(JobRecord::isClosed));
         removeIf(evictable);
       }

@@ -14,8 +14,7 @@ import java.util.function.Consumer;
 
 /**
  * Replicates the job records for one member. On a follower, this class answers the leader's
- * requests. On the elected leader, it delegates to a {@link RecordLeader}. Nothing is sent until a
- * member has a job. The caller reports each event, and then calls {@link #update} and {@link
+ * requests. On the elected leader, it delegates to a {@link RecordLeader}. Nothing is sent until a member schedules a job. The caller reports each event, and then calls {@link #update} and {@link
  * #poll}. Not thread-safe.
  */
 public final class Replication {
@@ -24,7 +23,7 @@ public final class Replication {
   private static final long SWEEP_NANOS = TimeUnit.HOURS.toNanos(1);
 
   /**
-   * The time after the start during which no record expires, because a record's job may not be
+   * How long after startup records are exempt from expiry, because a record's job may not be
    * registered yet.
    */
   private static final long STARTUP_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -57,7 +56,7 @@ public final class Replication {
   }
 
   /**
-   * Reports that the cluster needs records, because this member has a job, or its {@code Timetable}
+   * Reports that the cluster needs records, because this member has scheduled a job, or its {@code Timetable}
    * has begun an active leadership.
    */
   public void onNeeded() {
@@ -69,7 +68,7 @@ public final class Replication {
   }
 
   /**
-   * Returns the {@link RecordLeader} if this member is the elected leader and its read has ended.
+   * Returns the {@link RecordLeader} if this member is the elected leader and has finished reading the other members' records.
    */
   public Optional<RecordLeader> writer() {
     return leader.filter(own -> !own.isReading());
@@ -128,9 +127,10 @@ public final class Replication {
       wanted |= members.configuration().names(sender);
       return RecordMessage.of(Kind.PROBE, request.term(), 0);
     }
-    // Safety: terms only rise. So a member that has answered a read confirms no later append of an
-    // earlier leader, which could then start a tick that the reader has not seen.
-    // A read need not wait for the first heartbeat, which a closing predecessor may never get.
+    // Safety: terms only increase. So once a member has answered a new leader's READ, it rejects
+    // every APPEND from an earlier leader. Otherwise the earlier leader could start a tick that the
+    // new leader has not seen. A READ is accepted before the new leader's first heartbeat, because
+    // a previous leader that is shutting down may never receive that heartbeat.
     boolean mayAsk =
         request.kind() == Kind.READ
             ? members.configuration().names(sender)
@@ -148,8 +148,9 @@ public final class Replication {
 
   private RecordMessage append(RecordMessage request) {
     request.records().forEach(store::merge);
-    // A range that begins after held would leave a gap, so it is not confirmed. This happens if
-    // this process has restarted since the leader sent the earlier records.
+    // If request.after() is greater than held, some earlier records are missing, so the range is
+    // not confirmed. This happens if this process has restarted since the leader sent the earlier
+    // records.
     if (request.after() <= held) {
       held = Math.max(held, request.through());
       long version = request.memory().configuration();

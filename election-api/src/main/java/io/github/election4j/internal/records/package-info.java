@@ -3,8 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Keeps one record for each scheduled job in the memory of all members (design, section 10). The
- * package is pure: it reads no clock, starts no thread and sends nothing itself. Read {@code
+ * Keeps one record for each scheduled job in the memory of all members (design, section 10). The classes do not read a clock, start threads or send messages themselves. Read {@code
  * Replication} first. The package {@code internal.schedule} uses the records to decide which runs
  * start. Not part of the API.
  */

@@ -12,28 +12,24 @@ import java.util.OptionalLong;
 import java.util.SequencedSet;
 
 /**
- * Decides which jobs may still start during a hand-over (design, section 10 rule 7). A job starts
- * only while work from before the hand-over is still running, and only if that work has already
- * taken twice the job's known duration. For example, a short polling job keeps running while the
- * hand-over waits for a long report. Runs that start during the hand-over allow no further starts,
+ * Decides which jobs may still start during a hand-over (design, section 10 rule 7). A job starts only while a run that began before the hand-over is still in progress, and only if that run has already lasted twice as long as the job is expected to take. For example, a short polling job keeps running while the
+ * hand-over waits for a long report. Runs that start during the hand-over do not enable other jobs to start,
  * so the jobs cannot prolong the hand-over indefinitely.
  */
 final class HandOverStarts {
 
   /**
-   * The minimum time between a tick and a hand-over to a legacy member. A legacy member assumes
-   * that all ticks up to the last heartbeat have run, so the margin must cover a heartbeat interval
+   * The minimum time between a tick and a hand-over to a legacy member, which is a member that does not keep job records. A legacy member assumes that all ticks up to the last heartbeat have run, so the margin must cover a heartbeat interval
    * and clock skew.
    */
   private static final long MARGIN_NANOS = Duration.ofMillis(200).toNanos();
 
   /**
-   * The maximum length of the pause before a hand-over to a legacy member. It is long enough to
-   * wait for an imminent tick, and for the margin after that tick.
+   * The maximum length of the pause before a hand-over to a legacy member (a member without job records). The pause is long enough to wait for an imminent tick, and for {@link #MARGIN_NANOS} after that tick.
    */
   private static final long MAX_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
-  /** Short, because a voter that hangs delays each hand-over by this time. */
+  /** How long a hand-over waits for the remaining voters after a majority has confirmed the final job records. The wait is short, because an unresponsive voter delays every hand-over by this time. */
   private static final long LAST_VOTERS_NANOS = Duration.ofMillis(30).toNanos();
 
   private final long beganNanos;
@@ -49,7 +45,7 @@ final class HandOverStarts {
   /** When the pause before a hand-over to a legacy member began, or empty if it has not begun. */
   private OptionalLong pauseNanos = OptionalLong.empty();
 
-  /** When a majority had confirmed the flush. */
+  /** When a majority confirmed the final job records, or empty if that has not happened yet. */
   private OptionalLong flushedNanos = OptionalLong.empty();
 
   HandOverStarts(Collection<StartedRun> running, long nowNanos, long interruptNanos) {
@@ -59,7 +55,7 @@ final class HandOverStarts {
   }
 
   /**
-   * Records that the member's tasks and calls have ended, as have the runs of its earlier terms.
+   * Records that the hand-over is now waiting only for scheduled runs of this term. The member's tasks, calls and runs of earlier terms have ended.
    */
   void onOtherWorkEnded() {
     otherWorkEnded = true;
@@ -105,8 +101,7 @@ final class HandOverStarts {
   }
 
   /**
-   * Returns the remaining time of the pause, or zero or less if no pause is in progress. During the
-   * pause, a tick that is on time starts regardless of how long its job takes.
+   * Returns the remaining time of the pause, or zero or less if no pause is in progress. During the pause, a job whose tick is less than {@link #MARGIN_NANOS} overdue may start even if no earlier run is still in progress, or the job's duration is unknown.
    */
   long nanosLeftOfPause(Now now) {
     return pauseNanos.isEmpty()
@@ -116,8 +111,7 @@ final class HandOverStarts {
   }
 
   /**
-   * If the previous or the next tick is too close for a hand-over to a legacy member, returns the
-   * time after which to check again. Otherwise returns zero or less.
+   * Returns zero or less if a job's previous and next ticks are far enough from now for a hand-over to a legacy member. Otherwise returns the nanoseconds after which to check again.
    */
   static long nanosUntilClear(Ticks ticks, Now now) {
     long untilNext =
@@ -134,8 +128,7 @@ final class HandOverStarts {
   }
 
   /**
-   * Returns how much longer to wait for the other voters after a majority has confirmed the flush.
-   * In a deployment, that majority may be leaving, and the successor may be the voter that lags.
+   * Returns how much longer to wait for the other voters after a majority has confirmed the final job records. During a deployment, the members of that majority may also be shutting down, and the next leader may be a voter that has not received the records yet.
    */
   long nanosLeftForLastVoters(Now now) {
     flushedNanos = OptionalLong.of(flushedNanos.orElse(now.nanos()));

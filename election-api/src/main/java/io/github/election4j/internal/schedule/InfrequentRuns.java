@@ -41,7 +41,8 @@ final class InfrequentRuns {
   }
 
   void onStarted(StartedRun run) {
-    // A run by hand has no tick, so use the period that follows the job's next tick.
+    // A run started by runJobIfLeader has no tick, so use the period that follows the job's next
+    // tick.
     Optional<Instant> next = run.job.ticks.next().filter(time -> run.cause() == Cause.CALL);
     Instant tick = next.orElse(run.scheduledTime());
     if (run.job.periodAfter(tick).filter(period -> period.compareTo(MIN_PERIOD) < 0).isPresent()) {

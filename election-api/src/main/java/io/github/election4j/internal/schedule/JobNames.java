@@ -59,7 +59,7 @@ public final class JobNames {
     boolean runs;
     boolean hasEnded;
     try {
-      // The last tick of a job may still have to be repeated.
+      // A job without a future tick can still run if atLeastOnceWithin repeats its last tick.
       runs =
           schedule.next(now).isPresent()
               || schedule.delay().isPresent()
@@ -115,7 +115,7 @@ public final class JobNames {
   /**
    * Implements {@code Election.jobs}. Returns the jobs that this member has scheduled, and the jobs
    * of other members that have a record. If the leader has not scheduled one of this member's jobs,
-   * the result has the next tick that this member computes, so the job eventually appears as
+   * the result contains the next tick according to this member's schedule, so the job eventually appears as
    * overdue.
    */
   public List<JobStatus> list(RecordStore store, Now now, boolean leaderKeepsRecords) {

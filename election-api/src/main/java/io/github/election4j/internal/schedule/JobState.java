@@ -18,7 +18,7 @@ public final class JobState {
   static final long NEVER = Long.MAX_VALUE;
 
   /**
-   * A run is stuck only if it has taken this many times as long as the job's longest earlier run.
+   * A run is reported as stuck only if it has taken this many times as long as the job's longest earlier run.
    */
   private static final int STUCK_FACTOR = 5;
 
@@ -58,7 +58,7 @@ public final class JobState {
 
   private Duration longestDuration = Duration.ZERO;
 
-  /** The delay after the next failure of the schedule's function. */
+  /** How long to wait before retrying if the schedule's function throws again. */
   private Duration retryDelay = FIRST_RETRY;
 
   private boolean scheduleFailed;
@@ -122,7 +122,7 @@ public final class JobState {
   }
 
   /**
-   * Returns the time after which a run is stuck: the job's period, or {@link #STUCK_FACTOR} times
+   * Returns the time after which a run is considered stuck: the job's period, or {@link #STUCK_FACTOR} times
    * the duration of its longest earlier run, whichever is longer.
    */
   long stuckAfterNanos(StartedRun run, Optional<JobRecord> record) {
@@ -195,7 +195,7 @@ public final class JobState {
   }
 
   /**
-   * Postpones a job's next run to the end of this member's initial delay, while that delay lasts.
+   * Returns the time of the job's next run, which is normally {@code next}. If the job's initial delay on this member is still in progress, the time is postponed to the end of that delay if necessary.
    */
   Optional<Instant> afterInitialDelay(Optional<Instant> next, Now now) {
     Instant end = added(now).plus(schedule.initialDelay());

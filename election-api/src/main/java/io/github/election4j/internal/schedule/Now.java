@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A simultaneous reading of both clocks. The monotonic clock may overflow, and the wall clock may
+ * A simultaneous reading of the monotonic clock and the wall clock. The monotonic clock may overflow, and the wall clock may
  * be set forwards or backwards.
  */
 public record Now(long nanos, Instant wall) {

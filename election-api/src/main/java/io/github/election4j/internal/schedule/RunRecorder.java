@@ -22,12 +22,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Writes the starts and ends of runs into the records, and reports the runs that never ended. */
+/** Writes the start and the end of each run to the job's record, and reports the runs that earlier leaders did not finish. */
 final class RunRecorder {
 
   /**
-   * A tick that has been written to the job's record. Its run starts only when a majority holds
-   * that record.
+   * A tick that has been written to the job's record. The tick's run starts only after a majority of the voters has stored that record.
    */
   record Claim(StartedRun run, Ticks.Due due, long position, JobRecord before) {}
 
@@ -47,8 +46,7 @@ final class RunRecorder {
   private long deferredTerm;
 
   /**
-   * The term of the latest call of {@link #onRead}. A term's writes must wait for that call,
-   * because they could overwrite an unfinished run before it is reported.
+   * The term of the latest call of {@link #onRead}. In each term, writes must wait for that call, because they could overwrite the record of an unfinished run before the run is reported.
    */
   private long readTerm = -1;
 
@@ -74,14 +72,15 @@ final class RunRecorder {
   void onRead(RecordLeader leader, Function<String, Optional<StartedRun>> runningHere, Now now) {
     readTerm = leader.term();
     for (JobRecord record : store.inOrder()) {
-      // A leader that has reported a run has also rewritten its record, with a later term.
+      // A leader that reports an unfinished run also rewrites the job's record in its own term. So
+      // the run is still unreported if the record and the run have the same term.
       Optional<Start> unreported =
           record
               .start()
               .filter(run -> run.term() == record.version().term() && run.term() < leader.term());
       if (unreported.isPresent() && !unreported.get().ended()) {
         // The run in this process may be older than the recorded run. In that case the recorded run
-        // counts as crashed.
+        // is treated as crashed.
         boolean continuesHere =
             runningHere.apply(record.name()).filter(run -> isRunning(record, run)).isPresent();
         reportUnfinished(
@@ -131,15 +130,14 @@ final class RunRecorder {
   }
 
   /**
-   * Retracts a claim whose run has not started and never will, so that the next leader can run the
-   * tick.
+   * Restores the job's record to its state before the claim, so that the next leader can run the tick. Called if the claimed run has not started and never will.
    */
   void retract(Claim claim) {
     write(claim.before(), claim.run().term(), true);
   }
 
   /**
-   * Records the start of a run that has no tick. Such a run starts without waiting for its record
+   * Records the start of a run that was caused by a fixed delay or by {@code runJobIfLeader}. Such a run starts without waiting for its record
    * to be replicated.
    */
   void onStarted(JobState job, StartedRun run) {
@@ -151,7 +149,7 @@ final class RunRecorder {
       }
       List<Runnable> writes = deferred.computeIfAbsent(job.name, name -> new ArrayList<>());
       // Keep only the start and the end of the previous run, so that the list stays short however
-      // long the read takes.
+      // long the leader takes to read the records.
       writes.subList(0, Math.max(0, writes.size() - 2)).clear();
       writes.add(() -> onStarted(job, run));
       return;
@@ -168,7 +166,7 @@ final class RunRecorder {
             run.cause() != Cause.DELAY);
   }
 
-  /** {@code delay} is the fixed delay of the job, if it has one and is still scheduled. */
+  /** Records the end of a run. {@code delay} is the job's fixed delay, or empty if the job has ticks or is no longer scheduled. */
   void onEnded(StartedRun run, Outcome outcome, Optional<Duration> delay, Now now) {
     if (deferred.containsKey(run.name()) && run.term() == deferredTerm) {
       deferred.get(run.name()).add(() -> onEnded(run, outcome, delay, now));
@@ -177,8 +175,8 @@ final class RunRecorder {
     Optional<JobRecord> record = store.find(run.name()).filter(known -> isRunning(known, run));
     if (record.isPresent()) {
       Plan plan = record.get().plan();
-      // A run by hand has no tick, so it must not complete an open tick that waits for its
-      // repetition.
+      // A run started by runJobIfLeader has no tick, so it must not mark as finished an earlier
+      // tick that still has to be repeated.
       boolean staysOpen = outcome == Outcome.INTERRUPTED || run.cause() == Cause.CALL;
       plan = staysOpen ? plan : plan.withOpen(Optional.empty(), 0);
       plan = delay.isEmpty() ? plan : plan.covering(now.wall(), delay.map(now.wall()::plus));
@@ -194,7 +192,7 @@ final class RunRecorder {
 
   /**
    * Records that the job's registration was closed on the leader. A later registration with the
-   * same name counts as a new job.
+   * same name is treated as a new job.
    */
   void onRemoved(String name, long term) {
     leaderOf(term)

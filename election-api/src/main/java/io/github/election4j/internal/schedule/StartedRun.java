@@ -69,7 +69,7 @@ public final class StartedRun {
     return job.name;
   }
 
-  /** Whether the job has {@code atLeastOnceWithin}. */
+  /** Returns whether the job's schedule uses {@code atLeastOnceWithin}. */
   public boolean mayRepeat() {
     return job.schedule.repeatWindow().isPresent();
   }

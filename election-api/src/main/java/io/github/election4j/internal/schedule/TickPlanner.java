@@ -27,8 +27,7 @@ final class TickPlanner {
       "The run is not repeated; to have such runs repeated, give the job atLeastOnceWithin";
 
   /**
-   * The number of crashes after which a tick is no longer repeated. The job itself may be the
-   * cause, and would otherwise crash one leader after another.
+   * The number of crashes after which a tick is no longer repeated. The job itself may cause the crashes, so without this limit it could crash one leader after another.
    */
   private static final int MAX_CRASHES = 3;
 
@@ -56,7 +55,7 @@ final class TickPlanner {
         known.orElse(JobRecord.of(job.name, job.description, covered, Optional.empty()));
     Instant until = doubtedUntil(now);
     Optional<Instant> doubted = job.schedule.next(covered).filter(tick -> !tick.isAfter(until));
-    // A job that has no record and was registered after the period in doubt is treated as new.
+    // A job is treated as new if it has no record and was registered after doubtedUntil().
     if (doubted.isPresent() && (known.isPresent() || !job.added(now).isAfter(until))) {
       warnOfDoubt(job.name, job.schedule.repeatWindow().isPresent(), doubted.get(), until);
       record = record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty());
@@ -93,7 +92,7 @@ final class TickPlanner {
   }
 
   /**
-   * Returns the time up to which it is in doubt whether ticks have started. A time far in the
+   * Returns the time up to which earlier leaders may have started ticks that are missing from the records. A time far in the
    * future is ignored, because it comes from a wrong clock and would cause ticks to be skipped at
    * each failover.
    */
@@ -133,7 +132,7 @@ final class TickPlanner {
 
   /**
    * Removes the next tick from the record of a job that is due, but that this leader has not
-   * scheduled. The job then counts as new, so the tick can later run only on a member that had
+   * scheduled. The job is then treated as new, so the tick can later run only on a member that had
    * already scheduled the job when the tick was due.
    */
   void lapse(JobRecord record, Instant tick, Now now) {
@@ -157,8 +156,7 @@ final class TickPlanner {
   }
 
   /**
-   * Returns whether all leaders must skip this tick, because it is in doubt whether the tick has
-   * started. Such a tick must be passed to {@link #lapse} at once, because a leader that runs
+   * Returns whether all leaders must skip this tick, because an earlier leader may already have started it. Such a tick must be passed to {@link #lapse} at once, because a leader that runs
    * preview 7 ignores the {@link JobRecord#DOUBT} record.
    */
   boolean isSkipped(JobRecord record, Instant tick, Now now) {
@@ -183,7 +181,8 @@ final class TickPlanner {
       return unlessRepeatable(job, now.wall(), now);
     }
 
-    // A job that was closed or has lapsed has no next tick, and counts as new.
+    // The record has no next tick if the job's registration was closed, or if lapse() has removed
+    // the tick. Such a job is treated as new.
     Instant deployed =
         plan.next().isEmpty() ? unlessRepeatable(job, job.added(now), now) : job.added(now);
     return hasSameSchedule(job, plan) ? plan.covered() : later(plan.covered(), deployed);
@@ -200,8 +199,7 @@ final class TickPlanner {
   }
 
   /**
-   * Returns the time up to which ticks count as done, if they are only assumed to be done up to
-   * {@code assumed}. The result is normally {@code assumed}. With {@code atLeastOnceWithin}, the
+   * Returns the time up to which ticks are treated as done, when the records do not confirm that the ticks up to {@code assumed} have run. The result is normally {@code assumed}. With {@code atLeastOnceWithin}, the
    * result is no later than the start of the repeat window, so that a tick in that window can run.
    */
   private static Instant unlessRepeatable(JobState job, Instant assumed, Now now) {
@@ -213,8 +211,7 @@ final class TickPlanner {
   }
 
   /**
-   * Repeats the plan's open tick if {@code atLeastOnceWithin} requires that. Returns the plan, from
-   * which the open tick is removed if the tick is given up. {@code isUnchanged} is true if the
+   * Schedules the plan's unfinished tick ({@code open}) to run again if {@code atLeastOnceWithin} requires it. Returns the plan, without that tick if the tick is abandoned. {@code isUnchanged} is true if the
    * job's schedule is the same as in its record.
    */
   private Plan repeatIfDue(JobState job, Plan plan, boolean isUnchanged, Now now) {
@@ -226,7 +223,7 @@ final class TickPlanner {
     Instant tick = plan.open().get();
     Optional<String> refusal = whyNotRepeated(plan, job.schedule.repeatWindow().get(), now);
     // Check that the tick still exists only if the schedule has changed, because the check always
-    // fails for a function that adds a duration to its argument.
+    // fails for a schedule function that simply adds a duration to its argument.
     if (refusal.isEmpty()
         && !isUnchanged
         && !job.schedule.next(tick.minusNanos(1)).equals(Optional.of(tick))) {

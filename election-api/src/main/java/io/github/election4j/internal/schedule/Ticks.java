@@ -69,12 +69,13 @@ final class Ticks {
     return done.isEmpty() ? Optional.empty() : Optional.of(done.getLast().last());
   }
 
-  /** Treats the ticks up to {@code covered} as done, because another process was responsible. */
+  /** Computes the next tick. The ticks up to {@code covered} are treated as done, because another process was responsible for them. */
   void planAfter(Instant covered, Now now) {
     pinned = false;
     Instant own = covered;
     if (!done.isEmpty()) {
-      // A last tick in the future means that the clock was set back since its run.
+      // If the tick that ran last is in the future, the wall clock has been set back since that
+      // run.
       Span span = done.getLast();
       own = span.last().isAfter(now.wall()) ? now.wallAt(span.ranAt().nanos()) : span.last();
     }
@@ -87,8 +88,7 @@ final class Ticks {
   }
 
   /**
-   * If any ticks are due at {@code wall}, makes the latest of them the next tick, and keeps a later
-   * tick from replacing it.
+   * If any ticks are due at {@code wall}, selects the latest of them as the next tick. That tick then runs even if a later tick becomes due before the run starts.
    */
   void pinLatest(Instant wall) {
     if (next.filter(tick -> !tick.isAfter(wall)).isPresent()) {
@@ -98,7 +98,7 @@ final class Ticks {
   }
 
   /**
-   * Returns the latest tick that is due, whose run replaces the runs of all earlier missed ticks.
+   * Returns the latest tick that is due. A single run for that tick replaces the runs of all earlier missed ticks.
    * At least one tick must be due.
    */
   Due latestDue(Instant wall) {

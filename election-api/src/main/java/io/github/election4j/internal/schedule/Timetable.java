@@ -27,16 +27,15 @@ import java.util.Set;
 
 /**
  * Decides which scheduled jobs of one member start, and when (design, section 10). The caller
- * reports each event, and then calls {@link #poll}. This class reads no clock and starts no thread.
+ * reports each event, and then calls {@link #poll}. This class does not read a clock or start threads.
  * Not thread-safe.
  *
  * <p>For a job with ticks, {@link TickPlanner} first finds the next tick. The job then waits in the
  * {@link DueQueue}. When the tick is due, {@link RunRecorder} <em>claims</em> the tick in the job's
- * record, and the run starts once a majority holds that record. A job with a fixed delay needs
+ * record, and the run starts once a majority of the voters has stored that record. A job with a fixed delay needs
  * neither a plan nor a claim.
  *
- * <p>The methods call the functions of the application's schedules, so they must not run on a
- * thread that a lease depends on.
+ * <p>The methods call the functions of the application's schedules, so they must not run on a thread that is needed to renew a lease.
  */
 public final class Timetable {
 
@@ -44,7 +43,7 @@ public final class Timetable {
   private static final long MAX_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * A read or a write of the records counts as stalled after this time without progress. A
+   * A read or a write of the job records is considered stalled after this time without progress. A
    * temporary problem would have ended by then, through a timeout or the loss of the lease.
    */
   private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
@@ -55,7 +54,7 @@ public final class Timetable {
   /** How long a new leader waits for its application to register a job that is due. */
   private static final long REGISTRATION_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /** The minimum time that a run must have taken to count as stuck. */
+  /** The minimum time that a run must have taken before it is reported as stuck. */
   public static final long MIN_STUCK_NANOS = Duration.ofSeconds(20).toNanos();
 
   /** Carries out the timetable's decisions. Its methods must not call back into the timetable. */
@@ -70,7 +69,7 @@ public final class Timetable {
     /** The minimum time between two batches of ticks. */
     long batchNanos();
 
-    /** Lets the hand-over complete. No run is under way, and none starts in this leadership. */
+    /** Allows the hand-over to complete. Called when all runs have ended and no further run will start in this leadership. */
     void release();
   }
 
@@ -115,7 +114,7 @@ public final class Timetable {
         });
   }
 
-  /** Begins an active leadership. */
+  /** Starts scheduling jobs, because this member has become the active leader in {@code term}. */
   public void lead(long term, long gainedNanos, Now now) {
     stop(now);
     replication.onNeeded();
@@ -125,7 +124,8 @@ public final class Timetable {
       job.onLeadershipBegun();
       begun.plan(job, now);
     }
-    // A call can start as soon as the lease is valid, which may be before this event.
+    // runJobIfLeader can start a run as soon as the lease is valid, which may be before this method
+    // is called.
     openNames.owners().filter(run -> run.term() == term).forEach(begun::track);
   }
 
@@ -150,7 +150,7 @@ public final class Timetable {
   }
 
   /**
-   * Reports that the application has started a run by hand. {@link #onRunEnded} must be called when
+   * Reports that the application has started a run with {@code runJobIfLeader}. {@link #onRunEnded} must be called when
    * the run ends.
    */
   public void onCallStarted(StartedRun run) {
@@ -172,7 +172,7 @@ public final class Timetable {
     tenure.ifPresent(own -> own.onRunEnded(run, job, outcome, now));
   }
 
-  /** Reports that a call was refused after it had acquired the job's name. */
+  /** Reports that a call of {@code runJobIfLeader} was refused after it had acquired the job's name. */
   public void onCallRefused(StartedRun run, Now now) {
     openNames.release(run);
     tenure.ifPresent(own -> own.untrack(run));
@@ -180,8 +180,7 @@ public final class Timetable {
   }
 
   /**
-   * Reports that a call which did not count as a run of a scheduled job has released its name. A
-   * tick may have been waiting for that name.
+   * Reports that a call of {@code runJobIfLeader} has released a name that did not belong to a scheduled job when the call began. A job that has since been scheduled under that name may be waiting to start.
    */
   public void onNameFreed(String name, Now now) {
     find(name).ifPresent(job -> tenure.ifPresent(own -> own.plan(job, now)));
@@ -204,7 +203,7 @@ public final class Timetable {
     private final long gainedNanos;
     private final DueQueue<JobState> queue = new DueQueue<>();
 
-    /** The claims that are waiting for a majority, in the order in which they were written. */
+    /** The claimed ticks whose records a majority has not confirmed yet, in the order in which they were written. */
     private final SequencedMap<JobState, Claim> claims = new LinkedHashMap<>();
 
     /** The runs that have started in this leadership and have not ended, oldest first. */
@@ -315,8 +314,8 @@ public final class Timetable {
       for (JobState job : jobs.values()) {
         plan(job, now);
         if (job.nanosUntilReady(now) <= 0 && openNames.ownerOf(job.name).isEmpty()) {
-          // A tick that became due during the read belongs to this leadership, so it must not
-          // replace a tick that was missed earlier.
+          // A tick that became due while the records were being read belongs to this leadership, so
+          // it must not replace a tick that was missed earlier.
           callSchedule(
               job,
               now,
@@ -357,7 +356,7 @@ public final class Timetable {
     }
 
     /**
-     * Queues a job for the time at which it is due. A job is queued even during a run by hand,
+     * Queues a job for the time at which it is due. A job is queued even while {@code runJobIfLeader} is running it,
      * because a tick can become due meanwhile.
      */
     private void enqueue(JobState job, Now now) {
@@ -385,8 +384,7 @@ public final class Timetable {
     }
 
     /**
-     * Handles a job that is due: claims its tick, starts its run, or queues the job again. Returns
-     * false if a call is using the job's name. In that case, the job is queued again when the call
+     * Handles a job that is due: claims its tick, starts its run, or queues the job again. Returns false if a call of {@code runJobIfLeader} is using the job's name. In that case, the job is queued again when the call
      * ends.
      */
     private boolean tryBegin(JobState job, Optional<RecordLeader> leader, Now now) {
@@ -420,8 +418,8 @@ public final class Timetable {
         return 0;
       }
       Optional<JobRecord> record = store.find(job.name);
-      // If a run has stopped for the hand-over, a further run would stop too, and would overwrite
-      // the record that the successor needs to repeat the first run.
+      // If a run has stopped early because of the hand-over, another run would also stop early, and
+      // would overwrite the record that the next leader needs to repeat the first run.
       return record.filter(JobRecord::isLeftOpen).isPresent()
           ? JobState.NEVER
           : handOver.get().nanosUntilAllowed(job, job.knownDuration(record), now);
@@ -434,8 +432,8 @@ public final class Timetable {
     }
 
     private void startClaimed(JobState job, Claim claim, Now now) {
-      // A hand-over may have begun since the claim. With a legacy voter, start the run anyway,
-      // because a legacy successor would not run the tick.
+      // A hand-over may have begun since the claim. If any voter does not keep job records, start
+      // the run anyway, because that voter would not run the tick as the next leader.
       long untilNanos = hasLegacyVoter ? 0 : nanosUntilAllowed(job, now);
       claim.run().delayUntil(now.nanos());
       if (untilNanos <= 0 && tryStart(claim.run(), now)) {
@@ -509,8 +507,7 @@ public final class Timetable {
      * Flushes the records once the hand-over has interrupted the remaining runs, because no run
      * starts after that time. Returns the time after which to call this method again.
      *
-     * <p>If a run outlasts the grace period, this leader never releases its lease. Without this
-     * flush, the successor in a small cluster would then be in doubt after this member has left.
+     * <p>If a run outlasts the grace period, this leader never releases its lease. Without this flush, the next leader of a small cluster could not determine which ticks have started once this member has left.
      */
     private long flushIfPastInterrupts(HandOverStarts ending, RecordLeader leader, Now now) {
       long untilNanos = ending.interruptNanos - now.nanos();
@@ -522,7 +519,7 @@ public final class Timetable {
     }
 
     /**
-     * Safety: the flush marks the records as final, so no further tick may be claimed in this term.
+     * Retracts the pending claims and flushes the job records. Safety: the flush marks the records as final, so no further tick may be claimed in this term.
      */
     private boolean flush(RecordLeader leader) {
       List.copyOf(claims.keySet()).forEach(this::withdraw);
