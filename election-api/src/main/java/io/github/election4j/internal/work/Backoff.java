@@ -6,7 +6,7 @@ package io.github.election4j.internal.work;
 
 import io.github.election4j.OnFailure;
 
-/** The doubling delay of an {@link OnFailure}. Not thread-safe. */
+/** Computes the exponentially increasing delays of an {@link OnFailure} policy. Not thread-safe. */
 public final class Backoff {
 
   private final OnFailure policy;

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Runs tasks and jobs on the threads of their callers. A call does not involve the executor, so it
+ * Runs tasks and jobs on the threads of their callers. A call does not involve the member's executor, so it
  * has little overhead and does not wait before it starts. Thread-safe.
  */
 public final class CallTrigger {
@@ -110,8 +110,9 @@ public final class CallTrigger {
     boolean starts = false;
     try {
       Group group = registry.groupOf(current, use.get().isScheduled());
-      // A call within a run that has not been interrupted yet joins that run. With a separate run,
-      // the thread would get a second interrupt, which would disturb the cleanup after the first.
+      // A call that is nested in an uninterrupted run becomes part of that run. With a separate
+      // run, the thread would be interrupted twice, and the second interrupt would disturb the
+      // cleanup that follows the first.
       call =
           Optional.of(
               enclosing.stream()
@@ -161,10 +162,10 @@ public final class CallTrigger {
     private final Optional<String> job;
     private final Run run;
 
-    /** The group whose grace period this call is entitled to. */
+    /** The group of runs that determines the grace period of this call. */
     private final Group group;
 
-    /** The group of an enclosing run, to which that run returns after this call. */
+    /** The run's group before this call. An enclosing run moves back to this group when the call ends. */
     private final Group groupBefore;
 
     /** The caller's thread, or empty if this call is part of an enclosing run. */
@@ -188,8 +189,8 @@ public final class CallTrigger {
 
     private boolean open() {
       run.forgetReported();
-      // If the task is skipped, isValid marks the run as cut short, so that an enclosing job does
-      // not count as finished.
+      // If the task is skipped, isValid() marks the run as cut short, so that an enclosing job is
+      // not reported as finished.
       boolean starts = job.isPresent() ? run.enterJob(job.get()) : run.isValid();
       if (starts && borrowed.isEmpty() && use.isScheduled()) {
         run.moveTo(group);
@@ -231,8 +232,8 @@ public final class CallTrigger {
      */
     private void passOnInterrupt() {
       if (borrowed.isEmpty() && run.isInterrupted()) {
-        // Claim the run's interrupt if it is still pending, so that it does not arrive later as a
-        // second interrupt.
+        // Deliver the run's interrupt now if it is still pending, so that the thread is not
+        // interrupted a second time later.
         run.interrupt();
         Thread.currentThread().interrupt();
       }
@@ -245,12 +246,13 @@ public final class CallTrigger {
         run.markEnded();
         run.group().unregister(run);
       } else if (job.isPresent()) {
-        // If the lease has ended, moveTo leaves the run in the job's group, whose grace period
+        // If the lease has ended, moveTo() leaves the run in the job's group, whose grace period
         // still applies.
         run.moveTo(groupBefore);
         run.leaveJob();
         if (!run.hasValidLease() && !run.mayFinish()) {
-          // The enclosing task gets the interrupt that was delayed for this job.
+          // The interrupt was postponed while this job was running, so interrupt the enclosing task
+          // now.
           run.interrupt();
         }
       }

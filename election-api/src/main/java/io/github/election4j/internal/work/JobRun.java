@@ -31,9 +31,8 @@ public record JobRun(Run run, StartedRun started) implements ScheduledRun {
   }
 
   /**
-   * Returns whether the job has {@code atLeastOnceWithin} and may have stopped early because of a
-   * hand-over. Called just after the job has returned or thrown. Such a run counts as interrupted,
-   * so its tick stays open for the next leader.
+   * Returns whether the job uses {@code atLeastOnceWithin} and may have stopped early because of a
+   * hand-over. Called just after the job has returned or thrown. Such a run is recorded as interrupted, so that the next leader can repeat it.
    */
   public boolean isLeftOpen(boolean hasThrown) {
     return started.mayRepeat() && run.hasStoppedForHandOver(hasThrown);

@@ -23,7 +23,7 @@ interface NameUse {
 
   default void onStarted(Run run) {}
 
-  /** {@code hasStopped} is the result of {@link Run#hasStoppedForHandOver}. */
+  /** Reports that the call has ended. {@code hasStopped} is the result of {@link Run#hasStoppedForHandOver}. */
   default void onEnded(JobStatus.Outcome outcome, boolean hasStopped) {
     onRefused();
   }

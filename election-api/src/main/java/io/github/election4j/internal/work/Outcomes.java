@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Logs and counts the runs that have failed or were cut short. Thread-safe. */
 final class Outcomes {
 
-  /** Bounds {@link #failedJobs} if an application gives each run a name of its own. */
+  /** Bounds {@link #failedJobs} if an application uses a different job name for each run. */
   private static final int MAX_FAILED_JOBS = 1_024;
 
   private static final int MAX_NAMED_JOBS = 3;
@@ -33,7 +33,7 @@ final class Outcomes {
    */
   private static final int MAX_LOGGED_RUNS = 500;
 
-  /** {@code cutShort} is the exception for the caller of a job that was interrupted. */
+  /** The outcome of a call. If a job was interrupted, {@code cutShort} is the exception to throw to the job's caller. */
   record Result(Outcome outcome, Optional<JobCutShortException> cutShort) {}
 
   /**
@@ -98,7 +98,7 @@ final class Outcomes {
   }
 
   /**
-   * Reports the end of a call. {@code tracked} is true if the outcome counts for {@link
+   * Reports the end of a call. {@code tracked} is true if the outcome affects {@link
    * TaskStatus#failing()}.
    */
   Result onCallEnded(Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
@@ -241,8 +241,8 @@ final class Outcomes {
             "%s was interrupted in term %d, so its work may be incomplete: %s"
                 .formatted(subject(job), run.term(), run.whyCutShort()));
     thrown.ifPresent(cut::initCause);
-    // Mark the exception that the call will throw: runJobIfLeader throws the new exception, and
-    // runIfLeader rethrows the task's exception.
+    // Mark as reported the exception that the call will throw: runJobIfLeader throws the new
+    // exception, and runIfLeader rethrows the task's exception.
     if ((job.isPresent() ? Optional.<Throwable>of(cut) : thrown)
         .map(run::markReported)
         .orElse(true)) {
@@ -255,7 +255,7 @@ final class Outcomes {
   }
 
   /**
-   * Removes the failures of a job that will not run again, so that it no longer counts as failing.
+   * Removes the failures of a job that will not run again, so that the job is no longer reported as failing.
    */
   void forgetJob(String name) {
     failedJobs.remove(Optional.of(name));

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 /**
  * Manages the job records of one member. It owns the store and the {@link Replication}, and sends
  * and receives their messages over the host's transport. The transport's threads only queue work
- * for the worker, because a lease depends on those threads.
+ * for the worker, because those threads are also needed to renew the lease.
  */
 final class RecordKeeper {
 
@@ -61,8 +61,7 @@ final class RecordKeeper {
     void onFirstUse();
 
     /**
-     * Retracts the claims of a leadership that has ended, before another leader can read the
-     * records. Called on the worker.
+     * If this member's leadership has ended, retracts its claims on ticks that have not started, before another leader can read the records. Called on the worker.
      */
     void beforeUpdate(Now now);
   }

@@ -21,7 +21,7 @@ abstract class Registered implements Registration {
   private final AtomicBoolean cancelled = new AtomicBoolean();
   private volatile Optional<Run> latest = Optional.empty();
 
-  /** {@code job} is empty for a task. */
+  /** Creates a registration. {@code job} is the job's name, or empty for a task. */
   Registered(TaskLauncher launcher, Optional<String> job) {
     this.job = job;
     threads = launcher.withCallerContext(job);
@@ -39,7 +39,7 @@ abstract class Registered implements Registration {
     void onReturned(Run run, Optional<Throwable> thrown);
 
     /**
-     * Called on any thread when a run that {@link #launch} has started ends. This may happen before
+     * Called on any thread at the end of a run that was started by {@link #launch}. This may happen before
      * {@code launch} returns.
      */
     void onEnded(Run run);
@@ -95,7 +95,7 @@ abstract class Registered implements Registration {
   private static void end(Run run, Body body) {
     run.markEnded();
     try {
-      // Report the end before unregistering, so that the trigger receives it before a hand-over
+      // Report the end before unregistering, so that onEnded() is called before a hand-over
       // completes.
       body.onEnded(run);
     } finally {

@@ -33,15 +33,15 @@ final class Run implements Leadership {
   private volatile Group group;
 
   /**
-   * The number of nested jobs that are open, which means that they have started and not ended. Only
+   * The number of nested jobs that are in progress. Only
    * the run's thread writes this field.
    */
   private volatile int jobs;
 
-  /** The name of the outermost open job. It keeps its value after that job has ended. */
+  /** The name of the outermost job in progress. This field keeps its value after that job has ended. */
   private volatile String jobName = "";
 
-  /** The names of the open jobs. Confined to the run's thread once that thread has started. */
+  /** The names of the nested jobs that are in progress. Confined to the run's thread once that thread has started. */
   private final List<String> openJobs = new ArrayList<>(1);
 
   private volatile boolean foundInvalid;
@@ -52,7 +52,7 @@ final class Run implements Leadership {
   /** The exception that was reported last. Confined to the run's thread until the run has ended. */
   private Optional<Throwable> reported = Optional.empty();
 
-  /** {@code cancelled} returns whether the registration of the task is closed. */
+  /** Creates a run. {@code cancelled} returns whether the registration of the task is closed. */
   Run(long number, Object owner, Group group, BooleanSupplier cancelled) {
     this.number = number;
     this.owner = owner;
@@ -109,7 +109,7 @@ final class Run implements Leadership {
   }
 
   /**
-   * Opens a job, and returns whether it may start. {@link #leaveJob} must be called in either case,
+   * Records that this run enters a job, and returns whether the job may start. {@link #leaveJob} must be called in either case,
    * unless the run ends with the job. A nested job may start during a hand-over, because the outer
    * job would otherwise finish without the nested job's work.
    */
@@ -120,8 +120,8 @@ final class Run implements Leadership {
     }
     openJobs.add(name);
     // Safety: jobs is incremented before the lease is read. The executor publishes the end of the
-    // lease before mayFinish is called. So either mayFinish sees this job and delays the interrupt,
-    // or this job does not start.
+    // lease before mayFinish() is called. So either mayFinish() sees this job and delays the
+    // interrupt, or this job does not start.
     return jobs++ > 0 ? !isCutShort() : hasValidLease();
   }
 
@@ -140,7 +140,7 @@ final class Run implements Leadership {
     return jobs > 0;
   }
 
-  /** The name of the outermost open job. */
+  /** Returns the name of the outermost job in progress, or empty if this run is not in a job. */
   Optional<String> job() {
     return isInJob() ? Optional.of(jobName) : Optional.empty();
   }
@@ -155,15 +155,13 @@ final class Run implements Leadership {
 
   /** Whether the end of the leadership may have kept the task from completing its work. */
   boolean isCutShort() {
-    // Check hasValidLease before isHandingOver, because a hand-over may begin between the two
+    // Check hasValidLease() before isHandingOver(), because a hand-over may begin between the two
     // reads.
     return interrupted || foundInvalid || !(hasValidLease() || leadership.isHandingOver());
   }
 
   /**
-   * Whether a hand-over may have made the job stop early: {@link #isHandingOver} has returned true
-   * to the job, or the job has thrown during the hand-over, when the application may be shutting
-   * down.
+   * Returns whether the job may have stopped early because of a hand-over. This is the case if {@link #isHandingOver} has returned true to the job. It is also the case if the job has thrown an exception during the hand-over, because the application may be shutting down.
    */
   boolean hasStoppedForHandOver(boolean hasThrown) {
     return foundHandOver || (hasThrown && leadership.isHandingOver());
@@ -191,8 +189,7 @@ final class Run implements Leadership {
   }
 
   /**
-   * Returns whether {@code thrown} counts as a failure of the task. An exception that the end of
-   * the leadership may have caused does not count, because an interrupt makes I/O operations throw.
+   * Returns whether {@code thrown} counts as a failure of the task. An exception is not a failure if the end of the leadership may have caused it, because an interrupt makes I/O operations throw.
    */
   boolean isFailure(Throwable thrown) {
     if (thrown instanceof InterruptedException || thrown instanceof JobCutShortException) {
@@ -222,19 +219,18 @@ final class Run implements Leadership {
     reported = Optional.empty();
   }
 
-  // ---- the end
+  // ---- interruption and termination
 
   Group group() {
     return group;
   }
 
   /**
-   * Moves this run to another group of its term, so that the run gets the grace period of that
-   * group. Has no effect if {@code target} accepts no more runs. Only the run's thread may call
+   * Moves this run to another group of its term, so that the grace period of that group applies to the run. Has no effect if {@code target} no longer accepts runs. Only the run's thread may call
    * this method.
    *
    * <p>Safety: the run leaves its group only after {@code target} has accepted it under the same
-   * conditions as a new run. So the run is always in a group, and a release always waits for it.
+   * conditions as a new run. So the run is always in a group, and the member always waits for the run before releasing its lease.
    */
   void moveTo(Group target) {
     Group source = group;

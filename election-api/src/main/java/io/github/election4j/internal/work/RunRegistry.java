@@ -29,14 +29,13 @@ import java.util.stream.Stream;
  * Tracks every run that has not ended, interrupts the runs when their leadership ends, and notifies
  * the host when the lease may be released.
  *
- * <p><b>Why no run starts after a release</b> (design, section 4 rule 17, Grace). A thread that
+ * <p><b>Why no run starts after the lease is released</b> (design, section 4 rule 17, Grace). A thread that
  * starts a run first registers it and <em>then</em> reads the lease, in {@link Group#tryRegister}.
  * The member first publishes the end of its lease and <em>then</em> looks for runs, in {@link
  * #reportIfDecided}. The lease and {@link Group#size} are volatile. So either the member finds the
  * run and waits for it, or the thread finds that the lease has ended and does not start the run.
  *
- * <p>Scheduled runs also start during a hand-over, but only under a <em>hold</em>, which blocks the
- * release. The same argument applies: a thread registers its run and then reads the hold, and
+ * <p>Scheduled runs also start during a hand-over, but only while their scheduler has a <em>hold</em>, which prevents the member from releasing its lease. The same argument applies: a thread registers its run and then reads the hold, and
  * {@link #reportIfDecided} reads the hold and then looks for runs.
  *
  * <p>A release also waits for the runs of earlier terms, because a member may lead again while such
@@ -63,13 +62,13 @@ final class RunRegistry {
   private static final long BLOCKED_INTERRUPT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
-   * The owner of a hold, which is notified of the progress of a hand-over. Called in the executor.
+   * The owner of a hold, which delays the release of the lease so that scheduled runs can start during a hand-over. The methods report the progress of the hand-over, and are called in the executor.
    */
   interface Holder {
 
     void onHandOverBegun(long interruptNanos);
 
-    /** Called when the hand-over is waiting only for the runs that have started under the hold. */
+    /** Called when the hand-over is waiting only for the scheduled runs of this term. */
     void onOtherRunsEnded();
 
     /** Called if the lease or the grace period ends before the hold is released. */
@@ -95,7 +94,7 @@ final class RunRegistry {
       new ConcurrentSkipListMap<>(
           Comparator.comparing(Key::scheduled).thenComparingLong(Key::term));
 
-  /** The term for which the host is waiting for {@link WorkHost#onWorkEnded}. */
+  /** The term for which the host expects a call of {@link WorkHost#onWorkEnded}. */
   private OptionalLong awaitedTerm = OptionalLong.empty();
 
   private boolean closed;
@@ -146,8 +145,7 @@ final class RunRegistry {
 
   /**
    * Must be called after each change of the lease other than a renewal. This method checks all
-   * groups, because a lease can become valid merely through the passing of time. A call can
-   * therefore run in a leadership that the executor has not reported yet.
+   * groups, because a lease can become valid merely through the passing of time. A call of {@code runIfLeader} can therefore run in a leadership that the executor has not reported yet.
    */
   void onLeaseChanged() {
     for (Group group : groups.values()) {
@@ -157,7 +155,7 @@ final class RunRegistry {
     }
   }
 
-  /** Returns whether any run was still within its grace period. */
+  /** Immediately interrupts the runs that are within their grace period, and returns whether there were any such runs. */
   boolean interruptEnding() {
     boolean any = groups().anyMatch(group -> group.phase == Phase.IN_GRACE && group.hasRuns());
     groups.values().forEach(Group::interruptAll);
@@ -249,7 +247,8 @@ final class RunRegistry {
     }
 
     boolean mayStart() {
-      // Check isValid before isHandingOver, because a hand-over may begin between the two reads.
+      // Check isValid() before isHandingOver(), because a hand-over may begin between the two
+      // reads.
       return leadership.isValid()
           || (leadership.isHandingOver() && holder.isPresent() && !isPastInterrupts());
     }
@@ -258,7 +257,7 @@ final class RunRegistry {
       return phase == Phase.INTERRUPTED || phase == Phase.OVERRAN;
     }
 
-    /** Whether the hold lasts, and no other member can be active. */
+    /** Returns whether the hold on the lease is still in place, and this member is either active or handing over. */
     boolean isHeld() {
       return (leadership.isValid() || leadership.isHandingOver()) && holder.isPresent();
     }
@@ -294,7 +293,7 @@ final class RunRegistry {
       return hasOverrun() && hasRuns();
     }
 
-    /** Whether a run may start under the hold, or a run has neither ended nor overrun. */
+    /** Returns whether a scheduled run may still start, or a run is in progress and has not exceeded its grace period. */
     boolean isWorking() {
       // The hold is read before the runs, so that a run that starts meanwhile is not missed.
       return (holder.isPresent() && mayStart()) || (hasRuns() && !hasOverrun());
@@ -310,7 +309,7 @@ final class RunRegistry {
 
     // ---- in the executor
 
-    /** Takes the hold. It lasts until {@link #releaseHold}, and at most for the grace period. */
+    /** Takes the hold, which prevents the member from releasing its lease. The hold lasts until {@link #releaseHold} is called, or at most until the grace period ends. */
     void hold(Holder taker) {
       holder = Optional.of(taker);
     }

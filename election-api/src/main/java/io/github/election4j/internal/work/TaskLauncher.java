@@ -53,7 +53,7 @@ public interface TaskLauncher {
   interface RunThread {
 
     /**
-     * Interrupts the thread. An interrupt closes any channel that the run is using, so this method
+     * Interrupts the thread. An interrupt closes any NIO channel that the run is using, so this method
      * may block if a disk hangs.
      */
     void interrupt();

@@ -37,15 +37,13 @@ public interface WorkHost {
   Now now();
 
   /**
-   * The minimum time between two batches of ticks, which is 1 ms for each 500 jobs. If the ticks of
-   * 10,000 jobs are spread evenly, a message and a wake-up for each would double the leader's CPU
-   * time.
+   * The minimum time between two batches of ticks, which is 1 ms for each 500 jobs. If the ticks of 10,000 jobs are spread evenly, sending a message and waking a thread for each tick would double the leader's CPU time.
    */
   default long batchNanos(int jobs) {
     return Duration.ofMillis(jobs / 500).toNanos();
   }
 
-  /** No job runs a tick from before this time, even with {@code atLeastOnceWithin}. */
+  /** Returns the earliest time of a tick that may run. Earlier ticks are skipped, even with {@code atLeastOnceWithin}. */
   default Instant earliestTick() {
     return Instant.MIN;
   }
@@ -68,7 +66,7 @@ public interface WorkHost {
    */
   Registration retryAfter(long delayNanos, OnFailure policy, Runnable task);
 
-  /** Runs a task on a thread that no lease depends on. The task may block. */
+  /** Runs a task on a thread that is not needed to renew a lease. The task may block. */
   void executeBlocking(String purpose, Runnable task);
 
   /**
@@ -79,7 +77,7 @@ public interface WorkHost {
 
   /**
    * Parks the calling thread, which must be a thread of {@link #executeBlocking}, for at most
-   * {@code nanos}. Returns false without parking if the host allows no further parked threads.
+   * {@code nanos}. Returns false without parking if the host does not allow another thread to park.
    */
   default boolean tryPark(long nanos) {
     return false;
