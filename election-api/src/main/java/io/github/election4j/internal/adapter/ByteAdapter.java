@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The transport of one election over a {@link ByteTransport}. */
+/** Implements the transport of one election on top of a {@link ByteTransport}. */
 public final class ByteAdapter implements EnvelopeTransport {
 
   private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(1);

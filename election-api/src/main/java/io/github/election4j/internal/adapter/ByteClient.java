@@ -78,8 +78,8 @@ public final class ByteClient {
       throw new InterruptedException();
     }
     Calls.Call<Reply> call = calls.newCall(callee, request);
-    // The engine calls on a platform thread when virtual threads are starved. A new virtual thread
-    // would then not start, and the leader would lose its lease.
+    // The engine calls this method on a platform thread when virtual threads are starved. A new
+    // virtual thread would then not start, and the leader would lose its lease.
     Thread.Builder thread =
         Thread.currentThread().isVirtual() ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
     CompletableFuture<byte[]> reply = send(address, call.request(), timeout, thread);
@@ -166,8 +166,8 @@ public final class ByteClient {
         reply.complete(bytes);
       }
     } catch (Throwable failure) {
-      // Always wrap the failure, because the caller would take an UnsupportedOperationException to
-      // mean that the peer accepts no envelopes.
+      // Always wrap the failure, because the caller would interpret an
+      // UnsupportedOperationException as meaning that the peer does not support envelopes.
       String reason =
           failure instanceof IOException && failure.getMessage() != null
               ? failure.getMessage()

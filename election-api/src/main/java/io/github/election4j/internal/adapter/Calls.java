@@ -36,11 +36,11 @@ public final class Calls {
 
     /**
      * Decodes the reply. Throws if the bytes are a refusal, or are not the reply to this call. The
-     * exception is an {@link UnsupportedOperationException} if the member accepts no envelopes.
+     * exception is an {@link UnsupportedOperationException} if the member does not support envelopes.
      */
     public T decodeReply(byte[] bytes) throws IOException {
-      // Safety: the number must match, because a transport may return a late reply that belongs to
-      // another call, even to a call to another member.
+      // Safety: the call number must match, because a transport may return the late reply to an
+      // earlier call, which may even have been sent to another member.
       Frame reply =
           Frame.decode(bytes, maxFrameBytes)
               .filter(frame -> frame.number() == number)

@@ -24,7 +24,7 @@ import java.util.zip.CRC32;
  * body    all remaining bytes
  * </pre>
  *
- * @param number identifies the call. The reply repeats it
+ * @param number identifies the call. The reply contains the same number
  * @param callee the {@link #hashOf hash} of the id of the member that a request is meant for
  */
 @SuppressWarnings("ArrayRecordComponent") // Frames are never compared or modified.

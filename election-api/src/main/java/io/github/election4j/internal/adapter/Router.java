@@ -74,8 +74,8 @@ public final class Router {
   public CompletableFuture<byte[]> answer(byte[] bytes, Caller caller) {
     Optional<Frame> decoded = Frame.decode(bytes, maxFrameBytes).filter(Frame::isRequest);
     if (decoded.isEmpty()) {
-      // Send no refusal, because two servers that refused each other's refusals could exchange
-      // datagrams forever.
+      // Do not reply with a refusal, because two servers that refused each other's refusals could
+      // exchange datagrams forever.
       return CompletableFuture.completedFuture(new byte[0]);
     }
     Frame request = decoded.get();
@@ -84,7 +84,8 @@ public final class Router {
       String reason = "the member at this address is not in group '" + request.group() + "'";
       return CompletableFuture.completedFuture(request.refuse(Frame.Kind.OTHER_GROUP, reason));
     }
-    // Safety: if a process had two addresses in a list, its reply would count as two votes.
+    // Safety: refuse a request that is meant for another member. Otherwise a process that is listed
+    // under two addresses would be counted as two voters.
     if (request.callee() != Frame.ANY_CALLEE && request.callee() != route.calleeHash) {
       String reason = "member '" + route.memberId + "' is at this address";
       return CompletableFuture.completedFuture(request.refuse(Frame.Kind.OTHER_MEMBER, reason));
@@ -175,7 +176,8 @@ public final class Router {
     private final Queue<Long> order = new ConcurrentLinkedQueue<>();
 
     CompletableFuture<Reply> answerOnce(long number, Supplier<CompletableFuture<Reply>> member) {
-      // The member may block, so it is called only after the future of its reply is in the map.
+      // member.get() may block, so it is called only after the future for the reply has been added
+      // to the map.
       CompletableFuture<Void> accepted = new CompletableFuture<>();
       CompletableFuture<Reply> reply = accepted.thenCompose(first -> member.get());
       CompletableFuture<Reply> original = byNumber.putIfAbsent(number, reply);

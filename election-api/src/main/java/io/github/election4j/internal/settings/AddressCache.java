@@ -42,7 +42,7 @@ public final class AddressCache {
   private final Seconds fresh;
 
   /**
-   * For how long after {@link #fresh} has expired the JDK uses a cached result if a lookup fails.
+   * How long the JDK keeps using an expired cache entry if new lookups fail. This time is added to {@link #fresh}.
    */
   private final Seconds stale;
 

@@ -57,7 +57,7 @@ public final class OwnAddresses {
   /**
    * Returns the listed addresses to which a replica may switch. Blocks for lookups of host names. A
    * replica never switches from another address to a loopback address: every machine has the
-   * loopback addresses, so every replica could switch to one and become a leader.
+   * loopback addresses, so every replica could switch to a loopback address and become a leader.
    */
   public static List<Member> alternatives(Member self, List<Member> listed) {
     boolean onLoopback = ReplicaListRules.isLoopback(self.address());

@@ -95,8 +95,8 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Returns the entry that has the given host, in any spelling, and the port if a port is given.
-   * Returns empty unless exactly one entry matches. Performs no name lookup.
+   * Returns the entry that matches {@code host} in any spelling, and also matches {@code port} if a port is given.
+   * Returns empty unless exactly one entry matches. Does not perform a name lookup.
    */
   public Optional<String> onlyEntryAt(String host, Optional<String> port) {
     List<HostPort> found =
@@ -137,8 +137,7 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Like {@link #fault}, but for a list that has passed that check, and whose latest lookup has
-   * returned {@code listed}. This method does not block, so if a name in a fixed list resolves to
+   * Validates the list again after it has passed {@link #fault}. {@code listed} is the result of the latest lookup of the list. This method does not block, so if a name in a fixed list resolves to
    * new addresses, only the next call detects the change.
    */
   public Optional<String> laterFault(List<Member> listed, boolean onLoopback) {
@@ -178,7 +177,8 @@ public final class ReplicaListRules {
     List<Resolved> earlier = new ArrayList<>();
     for (Resolved next : resolve(patience)) {
       String host = next.entry().host();
-      // This machine's host name is exempt: many systems resolve it to one address per interface.
+      // This machine's host name is allowed to resolve to several addresses, because many systems
+      // return one address per network interface.
       if (next.addresses().size() > 1 && !isSameHost(host, hostName.get())) {
         return Optional.of(
             "expected one address for each name in a fixed list, but '%s' has %d, so several replicas would take it as their id. Use one DNS name for all replicas, a supplier, or the IP addresses"

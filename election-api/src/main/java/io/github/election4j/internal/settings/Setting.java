@@ -85,7 +85,7 @@ public final class Setting {
   }
 
   /**
-   * Adds alternative keys for properties. Pass the name of the builder's method first. See {@link
+   * Adds alternative property keys for this setting. The first key should be the name of the builder's method. See {@link
    * Spellings}.
    */
   Setting alsoNamed(String... names) {

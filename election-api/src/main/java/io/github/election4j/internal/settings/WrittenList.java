@@ -57,8 +57,7 @@ public final class WrittenList {
   }
 
   /**
-   * If an entry still contains a separating semicolon or an unpaired quote, returns the expected
-   * syntax for the error message.
+   * Returns a description of the expected syntax, for an error message, if an entry contains a semicolon as a separator or an unpaired quote. Otherwise returns empty.
    */
   public static Optional<String> punctuationRule(String entry) {
     if (SEMICOLON_AFTER_PORT.matcher(entry).find()) {

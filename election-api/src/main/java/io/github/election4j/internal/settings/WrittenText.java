@@ -94,8 +94,7 @@ public final class WrittenText {
   }
 
   /**
-   * Returns whether a user might give the secret itself, instead of its file, as the value of a
-   * key. Error messages must not include such a value.
+   * Returns whether the value of a key may be a secret, because a user might enter the secret itself instead of the path of its file. Error messages must not include such a value.
    */
   public static boolean mayBeSecret(String key) {
     return key.equals("tls-password") || key.equals("tls-key") || key.equals("tls-cert");
@@ -103,7 +102,7 @@ public final class WrittenText {
 
   /**
    * Returns whether a path exists exactly as written. Such a path is accepted even if it looks like
-   * a mistake, because it may already hold a member's votes.
+   * a mistake, because it may be a state directory that already stores a member's vote.
    */
   public static boolean exists(String path) {
     return new File(path).exists();
