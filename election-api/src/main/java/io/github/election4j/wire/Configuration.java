@@ -25,13 +25,13 @@ import java.util.function.UnaryOperator;
  */
 public record Configuration(ConfigurationId id, long origin, List<ConfigurationMember> members) {
 
-  /** The origin of a configuration that does not belong to a cluster yet. */
+  /** The value of {@link #origin()} for a configuration that does not belong to a cluster yet. */
   public static final long UNKNOWN_ORIGIN = 0;
 
   /** The empty configuration of a joining member, which does not even contain that member. */
   public static final Configuration NONE = new Configuration(ConfigurationId.NONE, List.of());
 
-  /** Orders the members by id and refuses duplicates and oversized lists. */
+  /** Creates an instance with the members sorted by id. Rejects duplicate ids and oversized lists. */
   public Configuration {
     WireLimits.requireRange("number of members", members.size(), 0, WireLimits.MAX_MEMBERS);
     members = inOrder(members);
@@ -39,7 +39,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   }
 
   /**
-   * Creates a configuration of unknown origin.
+   * Creates a configuration whose origin is {@link #UNKNOWN_ORIGIN}.
    *
    * @param id the term of the leader that wrote the configuration, and its version
    * @param members voters and observers; each id occurs once
@@ -132,7 +132,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   }
 
   /**
-   * Returns the number of voters. This method allocates nothing, because it is called several times
+   * Returns the number of voters. This method does not allocate, because it is called several times
    * for each heartbeat.
    *
    * @return 0 or more
@@ -160,8 +160,8 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   /**
    * Returns whether a set of members contains a quorum.
    *
-   * @param ids any ids; only voters count
-   * @return true if more than half of the voters are among them
+   * @param ids member ids; ids that do not belong to voters are ignored
+   * @return true if {@code ids} contains more than half of the voters
    */
   public boolean isQuorum(Set<String> ids) {
     int counted = 0;
@@ -196,7 +196,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   }
 
   /**
-   * Returns a configuration with the same origin, and with the given id and members.
+   * Returns a configuration with the same {@link #origin()}, and with the given id and members.
    *
    * @param newId the id
    * @param newMembers the members

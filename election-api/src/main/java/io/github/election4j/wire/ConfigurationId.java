@@ -5,14 +5,14 @@
 package io.github.election4j.wire;
 
 /**
- * The identity of a configuration: the term of the leader that wrote it, then its version.
+ * The id of a configuration, which consists of the term of the leader that wrote the configuration, and a version.
  *
  * <p>Configurations are totally ordered by this pair, term first (Schultz et al., <em>Design and
  * Analysis of a Logless Dynamic Reconfiguration Protocol</em>, section 3).
  *
  * @param term the term of the leader that wrote the configuration; 0 for the first configuration,
  *     which no leader wrote
- * @param version counts the changes; 0 only for a member without a configuration
+ * @param version increases with each change of the configuration; 0 only for a member without a configuration
  * @since 0.1
  */
 public record ConfigurationId(long term, long version) implements Comparable<ConfigurationId> {
@@ -50,7 +50,7 @@ public record ConfigurationId(long term, long version) implements Comparable<Con
   }
 
   /**
-   * Returns whether this configuration is newer.
+   * Returns whether this id belongs to a newer configuration than the given id.
    *
    * @param other the id to compare with
    * @return true if this id is strictly greater

@@ -14,7 +14,7 @@ import io.github.election4j.internal.address.HostPort;
  * @param priority the member's rank among candidates, where a higher value is preferred; 0 makes a
  *     voter a witness, which votes and never leads
  * @param voter whether the member votes; an observer only follows the leader
- * @param identity the identity of the member's state directory when the member first confirmed a
+ * @param identity the random number that identified the member's state directory when the member first confirmed a
  *     configuration, or one of the constants of this record
  * @since 0.1
  */
@@ -22,20 +22,18 @@ public record ConfigurationMember(
     String id, String address, int priority, boolean voter, long identity) {
 
   /**
-   * The identity of an initial member that has not confirmed a configuration yet. Until the member
-   * confirms a configuration, the priority in its own messages applies.
+   * The value of {@link #identity()} for an initial member that has not confirmed a configuration yet. Until the member confirms a configuration, the priority that it states in its own messages applies.
    */
   public static final long UNKNOWN_IDENTITY = 0;
 
   /**
-   * The identity of a member that a leader has added and that has not confirmed a configuration
+   * The value of {@link #identity()} for a member that a leader has added and that has not confirmed a configuration
    * yet.
    */
   public static final long EXPECTED_IDENTITY = 1;
 
   /**
-   * The identity of every member that keeps its votes in memory. Such members cannot be told apart
-   * after a restart.
+   * The value of {@link #identity()} for every member that keeps its votes in memory. The identity of such a member therefore does not change when the member restarts and forgets its votes.
    */
   public static final long VOLATILE_IDENTITY = 2;
 
@@ -66,9 +64,9 @@ public record ConfigurationMember(
   }
 
   /**
-   * Returns the same member with the identity of its state directory.
+   * Returns a copy of this member with the given {@link #identity()}.
    *
-   * @param newIdentity the identity at its first confirmation
+   * @param newIdentity the identity of the member's state directory when the member first confirmed a configuration
    * @return the member with that identity
    */
   public ConfigurationMember withIdentity(long newIdentity) {
@@ -85,7 +83,7 @@ public record ConfigurationMember(
   }
 
   /**
-   * Returns the same member with another priority.
+   * Returns a copy of this member with the given priority.
    *
    * @param newPriority 0 for a witness
    * @return the member with that priority
@@ -95,9 +93,9 @@ public record ConfigurationMember(
   }
 
   /**
-   * Returns the same member with or without a vote.
+   * Returns a copy of this member as a voter or as an observer.
    *
-   * @param votes whether it votes
+   * @param votes true for a voter, false for an observer
    * @return the member, as a voter or as an observer
    */
   public ConfigurationMember asVoter(boolean votes) {

@@ -49,7 +49,7 @@ public sealed interface ControlReply extends Reply {
   }
 
   /**
-   * A member's view of each other member.
+   * The reply to a {@link ControlRequest.PeersRequest}: a member's view of each other member.
    *
    * @param memberId the id of the answering member
    * @param diagnosis why the member has no leader, why the leader does not reach the member, or
@@ -117,15 +117,15 @@ public sealed interface ControlReply extends Reply {
   enum Outcome {
     /** The command was carried out. */
     DONE(0),
-    /** Not carried out: the caller may not send admin commands. */
+    /** The command was rejected, because the caller may not send admin commands. */
     NOT_ALLOWED(1),
-    /** Not carried out: the member does not lead. */
+    /** The command was rejected, because the member is not the leader. */
     NOT_LEADER(2),
-    /** Started, but not finished; the detail states the current configuration. */
+    /** The command was started but did not finish; {@link OrderReply#detail()} states the current configuration. */
     NOT_FINISHED(3),
-    /** Not carried out: the request is invalid. */
+    /** The command was rejected, because the request is invalid. */
     INVALID(4),
-    /** Not carried out: the command was based on an older configuration. */
+    /** The command was rejected, because it was based on an older configuration. */
     OUTDATED(5);
 
     private final int code;

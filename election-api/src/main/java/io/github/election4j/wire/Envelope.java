@@ -42,7 +42,7 @@ public final class Envelope {
   }
 
   /**
-   * Returns the stated sender. The engine compares it with the caller that the transport reports.
+   * Returns the member id that the sender has put into this envelope. The engine compares this id with the caller that the transport reports.
    *
    * @return a member id
    */
@@ -51,7 +51,7 @@ public final class Envelope {
   }
 
   /**
-   * Returns the kind of the content.
+   * Returns the number that identifies the format of the body.
    *
    * @return 0 to 65,535
    */
@@ -60,7 +60,7 @@ public final class Envelope {
   }
 
   /**
-   * Returns the content.
+   * Returns a copy of the body.
    *
    * @return a new array
    */

@@ -10,11 +10,11 @@ package io.github.election4j.wire;
  * @since 0.1
  */
 public enum MemberKind {
-  /** Votes and may lead. */
+  /** A member that votes and may lead. */
   VOTER("voter"),
-  /** Votes and never leads. */
+  /** A member that votes but never leads. */
   WITNESS("witness"),
-  /** Follows the leader and does not vote. */
+  /** A member that follows the leader and does not vote. */
   OBSERVER("observer");
 
   private final String word;

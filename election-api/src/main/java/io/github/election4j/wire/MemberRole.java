@@ -5,25 +5,25 @@
 package io.github.election4j.wire;
 
 /**
- * The role in a member's status. The constants are those of {@code io.github.election4j.Role}; the
+ * The role of a member, as reported in a status reply. The constants are those of {@code io.github.election4j.Role}; the
  * codes are part of the wire format.
  *
  * @since 0.1
  */
 public enum MemberRole {
-  /** Follows a leader, or waits for one. */
+  /** The member follows a leader, or waits for a leader to be elected. */
   FOLLOWER(0),
-  /** Asks whether it would be elected, before it starts a new term. */
+  /** The member requests pre-votes, to find out whether it would be elected before it starts a new term. */
   PRE_CANDIDATE(1),
-  /** Asks for votes in a new term. */
+  /** The member requests votes in a new term. */
   CANDIDATE(2),
-  /** Was elected; may or may not be active yet. */
+  /** The member has been elected, but might not be active yet. */
   LEADER(3),
-  /** Follows the leader and does not vote. */
+  /** The member follows the leader and does not vote. */
   OBSERVER(4),
   /** The member is closed and takes no part in elections. */
   CLOSED(5),
-  /** Stopped because it could not continue safely. */
+  /** The member has stopped because it could not continue safely. */
   FAILED(6);
 
   private final int code;

@@ -39,8 +39,7 @@ public sealed interface PeerReply extends Reply {
    * The answer to {@link PeerRequest.VoteRequest}. It is sent only after the vote is durable.
    *
    * @param header granted if the candidate got the vote
-   * @param remainingPromiseNanos the remaining time of the voter's longest promise to any other
-   *     leader, by the voter's clock at the moment of the reply; in nanoseconds
+   * @param remainingPromiseNanos how much longer the voter is committed to the lease of any other leader; in nanoseconds, measured by the voter's clock at the moment of the reply
    * @since 0.1
    */
   record VoteReply(ReplyHeader header, long remainingPromiseNanos) implements PeerReply {
@@ -54,8 +53,8 @@ public sealed interface PeerReply extends Reply {
   /**
    * The answer to {@link PeerRequest.Heartbeat}.
    *
-   * @param header granted if the follower accepts this leader and has made the promise
-   * @param configurationId the follower's durable configuration
+   * @param header granted if the follower accepts this leader and has committed to the leader's lease
+   * @param configurationId the id of the configuration that the follower has stored durably
    * @since 0.1
    */
   record HeartbeatReply(ReplyHeader header, ConfigurationId configurationId) implements PeerReply {}
@@ -63,7 +62,7 @@ public sealed interface PeerReply extends Reply {
   /**
    * The answer to {@link PeerRequest.TimeoutNow}.
    *
-   * @param header granted if the successor campaigns
+   * @param header granted if the successor starts an election
    * @since 0.1
    */
   record TimeoutNowReply(ReplyHeader header) implements PeerReply {}

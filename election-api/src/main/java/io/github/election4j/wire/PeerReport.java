@@ -15,8 +15,7 @@ import java.util.OptionalLong;
  * @param contact the time since the other member's last message, and how long its answers take
  * @param trouble why the other member cannot help to elect a leader, as human-readable text; empty
  *     if no reason is known
- * @param useless whether the other member's vote does not count because of the trouble, although
- *     the member responds
+ * @param useless whether votes are ignored because of the problem in {@code trouble}, although the other member responds
  * @since 0.1
  */
 public record PeerReport(
@@ -37,7 +36,7 @@ public record PeerReport(
   }
 
   /**
-   * The latest contact with a member.
+   * The time since the latest message from a member, and the latest round-trip time to that member.
    *
    * @param sinceNanos the time since its last message, in nanoseconds; empty if there was none
    * @param roundTripNanos the round trip of its latest answer, in nanoseconds; empty if it has not

@@ -41,14 +41,13 @@ public sealed interface PeerRequest extends Request {
   }
 
   /**
-   * A candidate asks for a vote in its term (Raft 5.2), and for a promise.
+   * A candidate's request for a vote in its term (Raft 5.2). The request also asks for a <em>promise</em>, which is the voter's commitment to the candidate's lease.
    *
    * @param header contains the term of the campaign
    * @param configuration the sender's configuration
    * @param promiseNanos how long the receiver must not help any other member become active, in
    *     nanoseconds of its own clock
-   * @param release after a hand-over, the previous leader's release, which cancels the promises
-   *     made to that leader in its term
+   * @param release after a hand-over, the previous leader's {@link Release}, which cancels the promises made to that leader in that leader's term
    * @since 0.1
    */
   record VoteRequest(
@@ -65,7 +64,7 @@ public sealed interface PeerRequest extends Request {
   }
 
   /**
-   * A leader's heartbeat (Raft 5.2), which also asks for a promise.
+   * A leader's heartbeat (Raft 5.2). The heartbeat also asks for a <em>promise</em>, which is the receiver's commitment to the leader's lease.
    *
    * @param header contains the leader's term
    * @param promiseNanos how long the receiver must not help any other member become active, in
@@ -99,7 +98,7 @@ public sealed interface PeerRequest extends Request {
    * pre-vote (thesis 3.10).
    *
    * @param header contains the term of the earlier leader
-   * @param release the release that the successor sends to the voters
+   * @param release the statement that the leader has given up its lease, which the successor forwards to the voters
    * @param unfinished the target members of an unfinished membership change. If the last step of a
    *     change removes the leader, the successor performs that step
    * @since 0.1
@@ -108,7 +107,7 @@ public sealed interface PeerRequest extends Request {
       RequestHeader header, Release release, Optional<List<ConfigurationMember>> unfinished)
       implements PeerRequest {
 
-    /** Orders the members, and refuses duplicates. */
+    /** Creates an instance with the members of {@code unfinished} sorted by id. Rejects duplicate ids. */
     public TimeoutNow {
       unfinished =
           unfinished.map(members -> new Configuration(ConfigurationId.NONE, members).members());
@@ -116,8 +115,7 @@ public sealed interface PeerRequest extends Request {
   }
 
   /**
-   * A leader's statement that it has permanently stopped being active in a term. The release
-   * cancels the promises made to that leader in that term.
+   * A leader's statement that it has permanently stopped being active in a term. The release frees the voters from their commitments to that leader's lease in that term.
    *
    * @param leader the id of that leader
    * @param term the released term

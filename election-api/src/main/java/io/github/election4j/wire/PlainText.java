@@ -47,13 +47,13 @@ public final class PlainText {
     return isPrintableAscii(text) || !Patterns.CONTROL.matcher(text).find();
   }
 
-  /** Like {@link #isLine}, but allows line ends and tabs. */
+  /** Like {@link #isLine}, but allows line breaks and tabs. */
   static boolean isLines(String text) {
     return isPrintableAscii(text) || !Patterns.CONTROL_IN_LINES.matcher(text).find();
   }
 
   /**
-   * A fast path that avoids the patterns. Each message contains several strings, and most strings
+   * Returns whether the string contains only printable ASCII. This is a fast path that avoids the regular expressions: each message contains several strings, and most strings
    * are plain ASCII.
    */
   private static boolean isPrintableAscii(String text) {
@@ -78,25 +78,24 @@ public final class PlainText {
    * Returns the text as one line.
    *
    * @param text the text to print; not null
-   * @return the text, with a question mark for each line end or control character; never null
+   * @return the text, with a question mark for each line break or control character; never null
    */
   public static String line(String text) {
     return isPrintableAscii(text) ? text : without(Patterns.NOT_IN_A_LINE, text);
   }
 
   /**
-   * Returns the text without control characters, but keeps its line ends and tabs.
+   * Returns the text without control characters, but keeps its line breaks and tabs.
    *
    * @param text the text to print; not null
-   * @return the same as {@link #line}, but with line ends and tabs unchanged; never null
+   * @return the same as {@link #line}, but with line breaks and tabs unchanged; never null
    */
   public static String lines(String text) {
     return isPrintableAscii(text) ? text : without(Patterns.NOT_IN_LINES, text);
   }
 
   /**
-   * Returns the text as one argument of a command that a message suggests, so that a shell neither
-   * splits nor executes the text. The quoting follows the rules of a POSIX shell.
+   * Quotes the text for use as one argument of a shell command that an error message suggests, so that the shell neither splits nor executes the text. The quoting follows the rules of a POSIX shell.
    *
    * @param text a path, an address or another value; not null
    * @return the same as {@link #line}, but quoted if necessary; never null

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param sender the answering member
  * @param term the answering member's term after it processed the request
- * @param round the round of the request
+ * @param round the {@linkplain RequestHeader#round() round number} of the request
  * @param verdict granted, or the reason for the refusal
  * @param hints information that the requester may not have yet
  * @since 0.1
@@ -36,9 +36,8 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
    *     connectivity learns of that leader
    * @param configuration the answering member's configuration, if it is newer than the
    *     configuration of the request, or if the two members have different initial members ({@link
-   *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, previews 1 to 3 pass on the
-   *     member list of a third member, which is ignored
-   * @param incarnation the latest known incarnation of the requester, if the request was refused
+   *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, early pre-release versions (previews 1 to 3) forward the member list of a third member here, and the requester ignores that list
+   * @param incarnation the latest known {@linkplain Sender#incarnation() incarnation} (start counter) of the requester, if the request was refused
    *     because it comes from an earlier incarnation
    * @since 0.1
    */
@@ -47,7 +46,7 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
       Optional<Configuration> configuration,
       Optional<Long> incarnation) {
 
-    /** Hints with no leader, configuration or incarnation. */
+    /** The instance in which all hints are empty. */
     public static final Hints NONE =
         new Hints(Optional.empty(), Optional.empty(), Optional.empty());
 
@@ -58,7 +57,7 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
     }
 
     /**
-     * Creates hints without an incarnation.
+     * Creates hints whose {@link #incarnation()} is empty.
      *
      * @param leader the leader known to the answering member
      * @param configuration the answering member's configuration, if the requester needs it

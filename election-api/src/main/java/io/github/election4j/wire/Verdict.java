@@ -33,7 +33,7 @@ public enum Verdict {
   /** The answering member is not a voter. */
   NOT_A_VOTER(7),
   /**
-   * The message comes from an earlier incarnation: the sender's process has been restarted since.
+   * The message comes from an old process of the sender: the sender has restarted since, and has a higher {@link Sender#incarnation()}.
    */
   STALE_INCARNATION(8),
   /**
@@ -41,21 +41,18 @@ public enum Verdict {
    * because its disk was wiped.
    */
   WRONG_IDENTITY(9),
-  /** The two initial members have different first configurations. */
+  /** The sender and the answering member were started with different lists of initial members. */
   FOUNDERS_DIFFER(10),
   /**
-   * The answering member does not take part in the election: it is starting, closed or failed, or
-   * has just restarted; it has found initial members with another list; or an earlier process with
-   * the sender's id may still be alive.
+   * The answering member cannot grant the request at present. This happens, for example, if that member is starting, closed or failed, has just restarted, or has found initial members with a different member list. It also happens if an older process with the sender's id may still be running.
    */
   UNAVAILABLE(11),
-  /** No correct member sends such a request. It was refused without further checks. */
+  /** The request contains values that a correct member would never send, so it was refused without further checks. */
   IMPLAUSIBLE(12),
-  /** An earlier process with the sender's id is still alive. */
+  /** The sender is a second process: an older process with the same member id is still running. */
   ANOTHER_ALIVE(13),
   /**
-   * The heartbeat was a duplicate, or arrived after a later heartbeat from the same leader. It
-   * renews no promise, and the leader ignores this answer.
+   * The heartbeat was a duplicate, or arrived after a later heartbeat from the same leader. The heartbeat does not extend the follower's commitment to the lease, and the leader ignores this answer.
    */
   ALREADY_HEARD(14);
 

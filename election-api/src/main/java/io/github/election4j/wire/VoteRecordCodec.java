@@ -46,9 +46,9 @@ public final class VoteRecordCodec {
   }
 
   /**
-   * Decodes a record that fills the array.
+   * Decodes a vote record that occupies the whole array.
    *
-   * @param bytes one whole record; not null, not changed, and not kept
+   * @param bytes one whole record; not null. The array is neither modified nor retained
    * @return the record
    * @throws WireFormatException if the bytes are not a record of this format version; {@link
    *     WireFormatException#fault()} gives the reason

@@ -25,7 +25,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class WireCodec {
 
-  /** The protocol version of this class. */
+  /** The protocol version that this class writes and reads. */
   public static final int PROTOCOL_VERSION = 1;
 
   private static final byte[] MAGIC = "E4JM".getBytes(StandardCharsets.US_ASCII);
@@ -57,7 +57,7 @@ public final class WireCodec {
   }
 
   /**
-   * Encodes an envelope. Only {@link #decodeEnvelope} accepts the result.
+   * Encodes an {@link Envelope}. Only {@link #decodeEnvelope} accepts the result.
    *
    * @param envelope the envelope; not null
    * @return a new array of at most {@link WireLimits#MAX_MESSAGE_BYTES} bytes
@@ -83,9 +83,9 @@ public final class WireCodec {
   }
 
   /**
-   * Decodes an envelope that fills the array.
+   * Decodes an {@link Envelope} that occupies the whole array.
    *
-   * @param bytes one whole envelope; not null, not changed, and not kept
+   * @param bytes one whole envelope; not null. The array is neither modified nor retained
    * @return the envelope
    * @throws WireFormatException as {@link #decode(byte[])}, and if the message is not an envelope
    */
@@ -109,9 +109,9 @@ public final class WireCodec {
   }
 
   /**
-   * Decodes a message that fills the array.
+   * Decodes a message that occupies the whole array.
    *
-   * @param bytes one whole message; not null, not changed, and not kept
+   * @param bytes one whole message; not null. The array is neither modified nor retained
    * @return the message
    * @throws WireFormatException if the bytes are not a message of this group and protocol version;
    *     {@link WireFormatException#fault()} gives the reason
@@ -121,10 +121,9 @@ public final class WireCodec {
   }
 
   /**
-   * Decodes a message that fills the rest of the buffer.
+   * Decodes a message that occupies all remaining bytes of the buffer.
    *
-   * @param bytes one whole message from the position to the limit; not null, not kept; its
-   *     position, limit and contents do not change
+   * @param bytes one whole message from the position to the limit; not null. The buffer is not retained, and its position, limit and contents do not change
    * @return the message
    * @throws WireFormatException as {@link #decode(byte[])}
    */
@@ -140,9 +139,9 @@ public final class WireCodec {
   }
 
   /**
-   * Decodes a request that fills the array.
+   * Decodes a request that occupies the whole array.
    *
-   * @param bytes one whole message; not null, not changed, and not kept
+   * @param bytes one whole message; not null. The array is neither modified nor retained
    * @return the request
    * @throws WireFormatException as {@link #decode(byte[])}, and if the message is a reply
    */
@@ -154,9 +153,9 @@ public final class WireCodec {
   }
 
   /**
-   * Decodes a reply that fills the array.
+   * Decodes a reply that occupies the whole array.
    *
-   * @param bytes one whole message; not null, not changed, and not kept
+   * @param bytes one whole message; not null. The array is neither modified nor retained
    * @return the reply
    * @throws WireFormatException as {@link #decode(byte[])}, and if the message is a request
    */

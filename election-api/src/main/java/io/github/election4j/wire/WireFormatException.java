@@ -22,7 +22,7 @@ public final class WireFormatException extends IOException {
    * @since 0.1
    */
   public enum Fault {
-    /** The bytes do not begin like a message. */
+    /** The bytes do not begin with the expected magic number. */
     BAD_MAGIC,
     /** This member does not support the protocol version. */
     UNKNOWN_VERSION,
@@ -32,7 +32,7 @@ public final class WireFormatException extends IOException {
     WRONG_KIND,
     /** The message belongs to another group. */
     WRONG_GROUP,
-    /** The bytes end before the message does. */
+    /** The input ends before the message is complete. */
     TRUNCATED,
     /** A length exceeds its bound, or more bytes follow the last field. */
     OVERSIZED,

@@ -63,7 +63,7 @@ final class WireReader {
     return Arrays.copyOfRange(bytes, start, start + count);
   }
 
-  /** Reads a name. The constructor of the message checks its characters. */
+  /** Reads a name, such as a member id. The message's constructor validates the name's characters. */
   String readName(String what) throws WireFormatException {
     return readBounded(what, WireLimits.MAX_NAME_BYTES);
   }
@@ -94,7 +94,7 @@ final class WireReader {
 
   private String anyText(String what, int start, int length) throws WireFormatException {
     try {
-      // A new decoder reports malformed bytes, while the constructor of String replaces them.
+      // Use a decoder, which reports malformed bytes; new String() would silently replace them.
       return StandardCharsets.UTF_8
           .newDecoder()
           .decode(ByteBuffer.wrap(bytes, start, length))
