@@ -15,7 +15,7 @@ import java.time.Instant;
  * time, in the order of the observations. A plug-in may block, which delays only the delivery of
  * later observations to the same plug-in. If too many observations are queued, some are {@linkplain
  * Observation.LeftOut dropped}. If a plug-in throws, the exception is logged and delivery continues
- * with the next observation. No election waits for a plug-in.
+ * with the next observation. A plug-in never delays an election.
  *
  * <p>To save threads in a process with many elections, a provider can run its plug-ins on
  * {@linkplain ElectionObserverProvider#needsOwnThread shared threads} instead.

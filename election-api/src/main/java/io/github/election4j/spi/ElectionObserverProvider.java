@@ -42,7 +42,7 @@ public interface ElectionObserverProvider {
    * made one at a time and in order, and each call happens-before the next. The calls run with the
    * context class loader of the thread that started the member, but without its thread locals. They
    * should return promptly, because while several calls block, the other plug-ins on the shared
-   * threads are delayed until more threads have started. No election waits for these calls.
+   * threads are delayed until more threads have started. These calls never delay an election.
    *
    * @return true by default
    */

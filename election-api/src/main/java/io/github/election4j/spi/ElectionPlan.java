@@ -16,11 +16,11 @@ import java.util.function.Supplier;
  * Everything that the engine needs to start a member, as validated by the builder.
  *
  * @param self the member to run
- * @param founders the first configuration, including the member itself; empty for a member that
+ * @param founders the initial members of the cluster, including the member itself; empty for a member that
  *     joins, and for a member that discovers the initial members
- * @param settings timing and rules
+ * @param settings the member's settings
  * @param seams the transport and the vote store
- * @param users the application's code and how to run it
+ * @param users the application's callbacks and the options for running them
  * @since 0.1
  * @hidden
  */
@@ -37,8 +37,8 @@ public record ElectionPlan(
    * Creates a plan whose only application code is its listeners.
    *
    * @param self the member to run
-   * @param founders the first configuration
-   * @param settings timing and rules
+   * @param founders the initial members of the cluster
+   * @param settings the member's settings
    * @param seams the transport and the vote store
    * @param listeners receive every event
    * @deprecated Use the canonical constructor, which takes the listeners in a {@link UserCode}.
@@ -70,7 +70,7 @@ public record ElectionPlan(
   }
 
   /**
-   * The application's code and how to run it.
+   * The application's callbacks, such as listeners, and the options for running them.
    *
    * @param listeners receive every event, starting with the member's first event
    * @param threads the kind of thread for listeners and tasks
@@ -97,7 +97,7 @@ public record ElectionPlan(
   }
 
   /**
-   * How a member without a vote record finds the initial members of its cluster.
+   * Specifies how a member without a stored vote record discovers the initial members of its cluster.
    *
    * @param count the number of initial members
    * @param supplier returns the current members; may block
@@ -113,9 +113,9 @@ public record ElectionPlan(
    * @hidden
    */
   public enum UserThreads {
-    /** Virtual threads. */
+    /** Tasks and listeners run on virtual threads. */
     VIRTUAL,
-    /** Platform threads. */
+    /** Tasks and listeners run on platform threads. */
     PLATFORM
   }
 

@@ -77,8 +77,8 @@ public final class ElectionProperties {
                     properties.has("expect") || properties.has("discover")
                         ? discovering(properties, id, rank)
                         : listed(properties, id, rank));
-    // Without a valid id or member, a placeholder builder receives the other settings, so that they
-    // are still checked.
+    // If the id or the member list is invalid, apply the other settings to a placeholder builder,
+    // so that those settings are still validated.
     ElectionBuilder builder =
         known.orElseGet(() -> Election.builder("somebody").member("somebody", "localhost:1"));
     if (!properties.has("state")) {
@@ -104,8 +104,8 @@ public final class ElectionProperties {
     refuseWithReplicas(properties, "state", "a replica keeps its record in memory");
     String list = properties.value(REPLICAS).orElse("");
     if (properties.has("bind") && !properties.has("replica-address") && hasSeveralLocal(list)) {
-      // A replica uses the first listed address that it can bind. If bind is set, every replica on
-      // this machine would therefore choose the same address.
+      // A replica uses the first listed address that it can bind. If the property "bind" is set,
+      // every replica on this machine would therefore choose the same address.
       properties.refuse(
           "bind",
           "given without " + properties.name("replica-address"),
@@ -244,7 +244,7 @@ public final class ElectionProperties {
   }
 
   /**
-   * Returns the key of a setting, for example {@code rpc-timeout} for {@code rpcTimeout}.
+   * Returns the property key of a builder setting, for example {@code rpc-timeout} for {@code rpcTimeout}.
    *
    * @param setting as in {@link Fault#setting()}
    * @return the key, which is {@code member} for a part of a member, such as its address; the
@@ -260,7 +260,7 @@ public final class ElectionProperties {
   }
 
   /**
-   * Returns the name of a setting for use in a message. The setting may be one part of a property.
+   * Returns the name of a setting for use in an error message. The setting may be only one part of a property, such as the lower bound of a range.
    *
    * @param setting as in {@link Fault#setting()}
    * @param name the name of its property, as the user wrote it
@@ -321,8 +321,8 @@ public final class ElectionProperties {
           "expected one of the two: discovery finds the members");
       return Optional.empty();
     }
-    // If the address is invalid, a placeholder is used, so that the other settings are still
-    // checked against the count.
+    // If the "discover" address is invalid, a placeholder is used, so that the other settings are
+    // still checked against the expected number of members.
     String name = place.map(InetSocketAddress::getHostString).orElse("x");
     int port = place.map(InetSocketAddress::getPort).orElse(1);
     boolean byAddress = IpAddress.isFourNumbers(id) || id.matches("\\p{XDigit}*:.*");
@@ -342,7 +342,7 @@ public final class ElectionProperties {
         return InetSocketAddress.createUnresolved(name, PropertyValues.port(text));
       }
     } catch (IllegalArgumentException noPort) {
-      // The exception below describes the expected form.
+      // Fall through to the exception below, which describes the expected format.
     }
     throw new IllegalArgumentException("NAME:PORT with a port from 1 to 65535, such as web:7400");
   }

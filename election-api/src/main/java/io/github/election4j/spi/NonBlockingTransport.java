@@ -15,17 +15,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * A transport that sends and answers without blocking, on a few threads of its own. The lease then
- * depends on no other thread: the thread that creates a heartbeat also writes it to the network,
+ * A transport that sends requests and replies without blocking, on a few threads of its own. Renewing the lease then does not depend on any other thread: the thread that creates a heartbeat also writes it to the network,
  * and the thread that reads the reply also delivers the reply.
  *
  * <p>This interface is optional: {@link Transport#call} and {@link Transport#close} are all that an
- * election needs. For {@link #peersChanged} and {@link #close}, a request sent with {@link #send}
- * counts as a call.
+ * election needs. The rules that {@link #peersChanged} and {@link #close} specify for calls also apply to requests sent with {@link #send}.
  *
  * <p>Such a transport passes requests of other members to {@link RequestHandler#receive} instead of
  * {@link RequestHandler#handle}. If the transport's threads have died, the transport calls {@link
- * RequestHandler#failed}, so that a member never loses its network unnoticed.
+ * RequestHandler#failed}, so that the member does not keep running without a working transport.
  *
  * @since 0.1
  */
@@ -39,14 +37,14 @@ public interface NonBlockingTransport extends Transport {
    * send, or close the transport.
    *
    * <p>May be called from any thread, even before {@link #serve}. The method ignores the interrupt
-   * status of the calling thread and leaves it set; an interrupt affects no other request.
+   * status of the calling thread and leaves it set; an interrupt does not affect other requests.
    *
    * @param member the member to send the request to; its address is resolved again for each new
    *     connection; not null
    * @param request the request; not null
    * @param timeout how long to wait for the reply in total, including the time to connect;
    *     positive. A timeout may be reported some milliseconds late
-   * @param receiver takes the reply, or an IOException in the cases in which {@link Transport#call}
+   * @param receiver receives the reply, or an IOException in the cases in which {@link Transport#call}
    *     would throw; not null
    * @throws IllegalArgumentException if the timeout is not positive
    */

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Something that a member has noticed, for monitoring. Observations include all events that
+ * An occurrence that a member reports to its monitoring plug-ins. Observations include all events that
  * listeners receive, and details that only operators need. They are immutable; no component is
  * null. The member measures durations on the monotonic clock, so a late delivery does not change
  * them.
@@ -67,16 +67,16 @@ public sealed interface Observation {
   }
 
   /**
-   * An activity that takes time.
+   * An activity whose start and end are reported as separate observations.
    *
    * @since 0.1
    */
   enum Activity {
-    /** Ends with {@link CampaignEnded}. */
+    /** This member's attempt to be elected. {@link CampaignEnded} reports its end. */
     CAMPAIGN,
-    /** Ends with {@link HandOverEnded}. */
+    /** A hand-over of the leadership. {@link HandOverEnded} reports its end. */
     HAND_OVER,
-    /** Ends with {@link WriteEnded}. */
+    /** A durable write of the vote record. {@link WriteEnded} reports its end. */
     WRITE
   }
 
@@ -87,7 +87,7 @@ public sealed interface Observation {
    * @param term the term in which the campaign ended
    * @param won whether this member was elected
    * @param reason why the campaign ended, as human-readable text
-   * @param took the time from the first pre-vote to the end
+   * @param took the duration of the campaign, from its first pre-vote
    * @since 0.1
    */
   record CampaignEnded(long term, boolean won, String reason, Duration took)
@@ -101,7 +101,7 @@ public sealed interface Observation {
   }
 
   /**
-   * A hand-over of this leader has ended, or could not begin.
+   * This leader's attempt to hand over the leadership has ended, or could not begin.
    *
    * @param term the leader's term
    * @param released whether this leader has released its lease to a successor, which is now
@@ -157,7 +157,7 @@ public sealed interface Observation {
   }
 
   /**
-   * An answer reached this leader too late to renew the lease in time. {@link
+   * The answer to a heartbeat reached this leader too late to renew the lease in time. {@link
    * ElectionCounters.Heartbeats#late} counts these answers.
    *
    * @param term the member's term
@@ -181,7 +181,7 @@ public sealed interface Observation {
    * @param term the member's term
    * @param sender the sender's id as stated in the request, not authenticated
    * @param origin the source of the request, as human-readable text
-   * @param verdict the reason; empty if the stated sender is not the peer on the connection
+   * @param verdict the reason; empty if the sender id in the request does not match the peer at the other end of the connection
    * @since 0.1
    */
   record RequestRefused(long term, String sender, String origin, Optional<Verdict> verdict)
@@ -197,8 +197,7 @@ public sealed interface Observation {
 
   /**
    * Observations were dropped at this point, because this monitoring plug-in was too slow. At most
-   * 1,024 observations are queued for a plug-in. Observations of a gained or lost leadership, and
-   * of the end of the member, are never dropped.
+   * 1,024 observations are queued for a plug-in. Observations of a gained or lost leadership, and the observation that the member has stopped, are never dropped.
    *
    * @param term the member's term at the last dropped observation
    * @param count the number of dropped observations, at least 1

@@ -50,8 +50,7 @@ record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6
   }
 
   /**
-   * Finds the {@link PodSource} in the same class loaders as the other services, which the module's
-   * Javadoc describes.
+   * Loads the {@link PodSource}. It searches the same class loaders as for the other services; the module's Javadoc lists those class loaders.
    */
   private static PodSource load() {
     ModuleLayer layer = PodSource.class.getModule().getLayer();

@@ -45,18 +45,18 @@ public interface PodSource {
    * Returns the pod of this process, without a request to the API server.
    *
    * @return the pod, which is the same in each call
-   * @throws IOException if this process runs in no pod, or its pod has no credentials
+   * @throws IOException if this process is not running in a pod, or its pod has no credentials
    */
   OwnPod ownPod() throws IOException;
 
   /**
-   * Lists the pods of this process's namespace in which a replica may take part. Blocks.
+   * Lists the pods of this process's namespace in which a replica may be running. Blocks for the request to the API server.
    *
    * <p>For safety, the result must be a snapshot of one instant during this call. A pod that has
    * appeared in a result must appear in every later result, for as long as a process can run in the
    * pod at that address.
    *
-   * <p>A source that applies a timeout raises the timeout after a call that has timed out or was
+   * <p>An implementation that uses a timeout increases that timeout after a call that has timed out or was
    * interrupted, so that a slow request succeeds when it is retried.
    *
    * @param selector a label selector, in the syntax of {@code kubectl --selector}

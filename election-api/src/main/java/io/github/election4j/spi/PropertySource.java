@@ -12,8 +12,7 @@ import java.util.function.Function;
 /**
  * Provides settings as text, and collects the errors in them. The sources are the properties of
  * {@link io.github.election4j.Election#builderFrom(Function)} and the options of the {@code
- * election} command. A reader reports an error and continues, so that the user sees all errors at
- * once. An error that is reported twice counts once. Not thread-safe; no argument or result is
+ * election} command. Code that reads the settings reports each error and continues, so that the user sees all errors at once. An error that is reported twice is listed only once. Not thread-safe; no argument or result is
  * null.
  *
  * @since 0.1
@@ -21,7 +20,7 @@ import java.util.function.Function;
 public interface PropertySource {
 
   /**
-   * Returns the text of a property.
+   * Returns the unparsed value of a property.
    *
    * @param key for example {@code tls-cert}
    * @return the value; empty if the property is absent
@@ -29,7 +28,7 @@ public interface PropertySource {
   Optional<String> value(String key);
 
   /**
-   * Reports the error "KEY is FOUND; RULE".
+   * Reports an error in a property. The message has the form "KEY is FOUND; RULE".
    *
    * @param key the property
    * @param found the property's value in quotes, or words such as {@code missing}
@@ -82,7 +81,7 @@ public interface PropertySource {
    *
    * @param key the property
    * @param found the property's value in quotes, or other words if the value may be a secret
-   * @param reason a sentence that is complete without {@code found}
+   * @param reason why the value cannot be used, as a sentence that makes sense without {@code found}
    */
   default void unusable(String key, String found, String reason) {
     refuse(key, found, reason);

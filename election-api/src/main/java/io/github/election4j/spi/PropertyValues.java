@@ -111,10 +111,10 @@ public final class PropertyValues {
   }
 
   /**
-   * Checks a member id or the name of a group.
+   * Validates a member id or the name of a group.
    *
    * @param text the value
-   * @return the same text
+   * @return {@code text}, unchanged
    */
   public static String name(String text) {
     if (!WireLimits.isName(text)) {
@@ -183,9 +183,7 @@ public final class PropertyValues {
   }
 
   /**
-   * Decodes the contents of a file that a property refers to. Unlike the messages of the other
-   * parsers, the exception's message is written to follow the name of the file: "is in UTF-16;
-   * expected ...".
+   * Decodes the contents of a file that a property refers to. If the bytes are not UTF-8, the exception's message is meant to be appended to the name of the file, as in "is in UTF-16; expected ...". The messages of the other parsers contain only the expected form.
    *
    * @param bytes UTF-8, with or without a byte-order mark
    * @return the text without the mark
@@ -221,7 +219,7 @@ public final class PropertyValues {
         port(text);
         return Member.of(id, text.substring(equals + 1));
       } catch (IllegalArgumentException noPort) {
-        // The exception below describes the expected form.
+        // Fall through to the exception below, which describes the expected format.
       }
     }
     throw new IllegalArgumentException(

@@ -17,9 +17,7 @@ import java.util.OptionalInt;
  * @param members the new members
  * @param longestLease the longest lease duration that any member of the lost cluster may have asked
  *     for
- * @param era normally empty, which starts the era after the era of the vote record. If the record
- *     is incorrect, this is the new era of terms, and only the member's identity is taken from the
- *     record
+ * @param era the era (a range of 2^40 terms) of the recovered cluster. Normally empty, which selects the era that follows the era of the stored term. It is given if the vote record is incorrect, and only the member's identity is then read from the record
  * @since 0.1
  * @hidden
  */
@@ -33,7 +31,7 @@ public record RecoveryPlan(
   }
 
   /**
-   * Creates a plan without an explicit era.
+   * Creates a plan whose {@link #era()} is empty.
    *
    * @param directory the state directory of a member that is not running
    * @param members the new members

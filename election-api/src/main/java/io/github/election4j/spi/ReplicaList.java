@@ -108,15 +108,14 @@ public final class ReplicaList {
    * Creates a replica list that gets its addresses from a supplier.
    *
    * @param supplier returns the addresses of all running replicas; may block; not null
-   * @return the source of addresses, with the staleness of a DNS name
+   * @return the replica list, whose default {@link #staleness()} is 70 s
    */
   public static ReplicaList of(Supplier<? extends Collection<String>> supplier) {
     return new ReplicaList(new Supplied(requireNonNull(supplier, "supplier")), Optional.empty());
   }
 
   /**
-   * Returns the replica at an address. Its id is the address in lower case. If the result is not a
-   * valid id, the invalid characters are replaced, and a hash keeps the ids of different addresses
+   * Returns the {@link Member} that represents the replica with the given address. The replica's id is the address in lower case. If that string is not a valid id, the invalid characters are replaced, and a hash keeps the ids of different addresses
    * distinct.
    *
    * @param address as spelled in the replica list; not null
@@ -163,7 +162,7 @@ public final class ReplicaList {
    *
    * @return each pod once, with the address that {@link #members} would return for it
    * @throws UncheckedIOException if the pods cannot be listed
-   * @throws java.util.NoSuchElementException unless this {@linkplain #isPods lists pods}
+   * @throws java.util.NoSuchElementException if this is not a {@linkplain #isPods list of pods}
    */
   public List<PodSource.Pod> pods() {
     return podQuery().orElseThrow().lookUp();
@@ -172,8 +171,8 @@ public final class ReplicaList {
   /**
    * Returns the pod of this process, without a request to the API server.
    *
-   * @return empty unless this {@linkplain #isPods lists pods}
-   * @throws UncheckedIOException if this process runs in no pod, or its pod has no credentials
+   * @return the pod; empty if this is not a {@linkplain #isPods list of pods}
+   * @throws UncheckedIOException if this process is not running in a pod, or its pod has no credentials
    */
   public Optional<PodSource.OwnPod> ownPod() {
     return podQuery().map(PodQuery::ownPod);
@@ -210,7 +209,7 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns the replicas that may run on this machine. A new pod or container is not listed yet, so
+   * Returns the replicas whose addresses belong to this machine. A new pod or container is not listed yet, so
    * the address of the machine's host name is used if no listed address is local. Blocks for
    * lookups.
    *
@@ -277,9 +276,9 @@ public final class ReplicaList {
 
   /**
    * Returns a copy that uses the IPv6 addresses, instead of the IPv4 addresses, of a DNS name or a
-   * pod that has both. Call this method before {@link #checkedBy}, because the copy has no checks.
+   * pod that has both. Call this method before {@link #checkedBy}, because the copy does not keep the checks of this list.
    *
-   * @return the changed source; this instance for a fixed list and for a supplier
+   * @return the copy; this instance for a fixed list and for a supplier
    */
   public ReplicaList preferringIpv6() {
     return source.preferringIpv6().map(ipv6 -> new ReplicaList(ipv6, staleness)).orElse(this);
@@ -290,7 +289,7 @@ public final class ReplicaList {
    * check.
    *
    * @param check returns the error in a result, or empty if the result is acceptable; not null
-   * @return the changed source
+   * @return the copy
    */
   public ReplicaList checkedBy(Function<List<Member>, Optional<String>> check) {
     requireNonNull(check, "check");
@@ -299,16 +298,16 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns a copy with another {@link #staleness()}.
+   * Returns a copy of this list with the given {@link #staleness()}.
    *
    * @param longest the longest time by which a lookup may lag; not null
-   * @return the changed source
+   * @return the copy
    */
   public ReplicaList withStaleness(Duration longest) {
     return new ReplicaList(source, Optional.of(longest), checks);
   }
 
-  /** Returns the name or the list, for messages. */
+  /** Returns a description of this list for messages, such as its DNS name or its addresses. */
   @Override
   public String toString() {
     return source.toString();

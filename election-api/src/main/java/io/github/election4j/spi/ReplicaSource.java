@@ -80,7 +80,7 @@ sealed interface ReplicaSource
 
     @Override
     public List<String> addresses() {
-      // A hosts file may lack the other spellings of localhost.
+      // Always resolve "localhost", because a hosts file may lack other spellings of that name.
       String host = isLocalhost() ? "localhost" : name.host();
       try {
         return ReplicaListRules.ofOneFamily(List.of(InetAddress.getAllByName(host)), family)
@@ -126,7 +126,7 @@ sealed interface ReplicaSource
     }
 
     /**
-     * Returns empty for localhost, because a replica at ::1 and a replica at 127.0.0.1 would each
+     * Returns a copy that prefers IPv6 addresses, or empty for localhost. With localhost, a replica at ::1 and a replica at 127.0.0.1 would each
      * find only itself, and both would become leaders.
      */
     @Override

@@ -38,27 +38,26 @@ public interface RequestHandler {
   /**
    * Accepts a request and returns without blocking. This method is for non-blocking transports,
    * which call it on the thread that reads all requests. The reply goes to {@code answer} exactly
-   * once, from any thread, possibly before this method returns. An exception counts as a refusal.
+   * once, from any thread, possibly before this method returns. If this method throws, the request is treated as refused.
    *
    * <p>The default implementation calls {@link #handle} on a separate thread.
    *
    * @param request the request, already checked by the codec; not null
    * @param origin the source of the request; not null
-   * @param answer takes the reply; not null
+   * @param answer the callback for the reply; not null
    */
   default void receive(Request request, Origin origin, Answer answer) {
     answer.workOut(() -> handle(request, origin));
   }
 
   /**
-   * Accepts an envelope and returns without blocking. Only an {@link EnvelopeTransport} calls this
-   * method. By default a handler accepts no envelopes.
+   * Accepts an {@link Envelope}, which is a message outside the election protocol, and returns without blocking. Only an {@link EnvelopeTransport} calls this
+   * method. The default implementation rejects all envelopes.
    *
    * @param request the envelope, already checked by the codec; not null
    * @param origin the source of the envelope; not null
-   * @return the reply, on any thread. If the result fails with {@link
-   *     UnsupportedOperationException}, the transport reports that exception to the caller. Any
-   *     other failure is a refusal
+   * @return a future of the reply, which may complete on any thread. If the future fails with {@link
+   *     UnsupportedOperationException}, the transport reports that exception to the caller. Any other failure means that the envelope was refused
    */
   default CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
     return CompletableFuture.failedFuture(
@@ -81,9 +80,7 @@ public interface RequestHandler {
   default void failed(String reason) {}
 
   /**
-   * Reports evidence that a peer's process has ended. Returns immediately. The rules of the
-   * election decide how to react. Each transport reports the signs that it can detect; a transport
-   * that detects none never calls this method.
+   * Reports an indication that a peer's process has terminated, such as a refused connection. Returns immediately. The engine decides how to react. Each transport reports the kinds of {@link Evidence} that it can detect; a transport that cannot detect any never calls this method.
    *
    * @param memberId the id that the peer stated, or the id under which the transport contacted the
    *     peer; not null
@@ -92,11 +89,8 @@ public interface RequestHandler {
   default void suspect(String memberId, Evidence evidence) {}
 
   /**
-   * Reports that a connection with a peer has been re-established, after evidence about the peer
-   * was reported or a connection was lost. This call withdraws the evidence, and the member sends
-   * its configuration to the peer. Returns immediately. A transport that {@linkplain ReplyReceiver
-   * repeats requests} must call this method, because a leader sends few heartbeats to a suspected
-   * peer while its heartbeats to the other peers are being repeated.
+   * Reports that a connection with a peer has been re-established, after the peer was reported to {@link #suspect} or a connection was lost. This call clears the suspicion, and the member sends
+   * its configuration to the peer. Returns immediately. A transport that {@linkplain ReplyReceiver resends requests} must call this method, because a leader sends few heartbeats to a suspected peer while the transport resends the heartbeats to the other peers.
    *
    * @param memberId the id of the peer; not null
    */
@@ -116,11 +110,11 @@ public interface RequestHandler {
    * <p>A timeout, a reset or an unreachable host is not a refusal. A transport that cannot check
    * these conditions never calls this method.
    *
-   * <p>A setting of the user determines whether a refusal proves that the process has ended: see
+   * <p>The setting {@code refusedMeansDead} determines whether a refused connection proves that the process has terminated: see
    * {@link io.github.election4j.ElectionSettings.Lease}.
    *
    * @param memberId the id of the peer; not null
-   * @param incarnation the incarnation that this transport had connected to at that address
+   * @param incarnation the incarnation (start counter) of the peer's process that this transport had connected to at that address
    */
   default void refused(String memberId, long incarnation) {}
 
@@ -141,14 +135,14 @@ public interface RequestHandler {
     void reply(Reply reply);
 
     /**
-     * Sends no reply, and tells the caller that none will come.
+     * Refuses the request, and notifies the caller that no reply will be sent.
      *
      * @param reason a human-readable reason; not null
      */
     void refuse(String reason);
 
     /**
-     * Returns whether the caller would send the same request repeatedly: see {@link ReplyReceiver}.
+     * Returns whether the caller's transport can resend this request periodically: see {@link ReplyReceiver}.
      *
      * @return whether {@link #replyAgain} behaves differently from {@link #reply}
      */
@@ -157,16 +151,13 @@ public interface RequestHandler {
     }
 
     /**
-     * Sends a reply that also answers each repetition of the request, until the returned action is
-     * run. Any thread may run that action, and the action does not block.
+     * Sends a reply that also answers each <em>repetition</em>, that is, each copy of the request that the caller's transport resends periodically. The reply applies until the returned action is run. Any thread may run that action, and the action does not block.
      *
      * <p><b>The guarantee on which leases depend.</b> A transport calls {@link
      * ReplyReceiver#repliedAgain} for a repetition only if {@code again} has run for that
      * repetition after the repetition was sent, and if the returned action had not yet been run
      * when {@code again} <em>returned</em>. Suppose that a handler writes the current time to a
-     * volatile field in {@code again}, and reads the field after running the action. The time that
-     * the handler reads is then at least as late as every repetition that the caller will ever
-     * count.
+     * volatile field in {@code again}, and reads the field after running the action. The time that the handler reads is then no earlier than the send time of any repetition that is ever confirmed to the caller.
      *
      * <p>The guarantee must hold no matter which messages are lost or delayed, and at which point a
      * thread is descheduled. The answer to a repetition should therefore identify the requests that
@@ -177,7 +168,7 @@ public interface RequestHandler {
      * @param reply the reply; not null
      * @param again runs at each repetition before it is confirmed, on a thread of the transport,
      *     for one repetition at a time; must not block; not null
-     * @return the action that ends the repetition; never null
+     * @return the action that stops the confirmation of further repetitions; never null
      */
     default Runnable replyAgain(Reply reply, Runnable again) {
       reply(reply);
@@ -229,7 +220,7 @@ public interface RequestHandler {
   }
 
   /**
-   * The source of a request, as far as the transport can guarantee it.
+   * The source of a request, as far as the transport can verify it.
    *
    * @param address the address, as human-readable text
    * @param loopback whether the request came from the same machine, without a network. False if the

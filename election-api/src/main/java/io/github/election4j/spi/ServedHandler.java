@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Calls the handler of a transport as the contract of {@link Transport} requires: only after {@link
- * #serve}, on as many threads as there are requests, and never after {@link #close} has returned.
- * An exception thrown by the handler becomes a refusal. This class is an optional helper for
+ * #serve}, concurrently for concurrent requests, and never after {@link #close} has returned.
+ * If the handler throws an exception, the request is refused. This class is an optional helper for
  * blocking transports.
  *
  * <p>All methods are thread-safe, and none takes a lock.
@@ -43,7 +43,7 @@ public final class ServedHandler {
   private static final RequestHandler CLOSED = refusing("this member is closed");
 
   /**
-   * The maximum number of envelopes in progress. The limit is low, because envelopes are larger
+   * The maximum number of {@link Envelope} messages that are handled concurrently. The limit is low, because envelopes are larger
    * than requests, and a leader sends only one envelope at a time to each member.
    */
   private static final int MAX_ENVELOPES = 32;
@@ -83,8 +83,8 @@ public final class ServedHandler {
    */
   public Reply handle(Request request, Origin origin) throws RequestRefusedException {
     Handling handling = new Handling(Thread.currentThread(), new CountDownLatch(1));
-    // Register before reading the handler: either close sees this call, or this call sees the
-    // closed state.
+    // Register this call before reading the handler, so that either close() waits for this call, or
+    // this call finds the instance closed.
     underWay.add(handling);
     try {
       if (underWay.size() > MAX_UNDER_WAY) {
@@ -104,11 +104,11 @@ public final class ServedHandler {
   }
 
   /**
-   * Passes an envelope to the handler, as {@link RequestHandler#exchange} does. Never throws.
+   * Passes an {@link Envelope} to the handler, as {@link RequestHandler#exchange} does. Never throws.
    *
    * @param request the envelope; not null
    * @param origin the source of the envelope; not null
-   * @return the reply. The result fails with {@link RequestRefusedException} before {@link #serve}
+   * @return a future of the reply. The future fails with {@link RequestRefusedException} before {@link #serve}
    *     and after {@link #close}, and if too many envelopes wait for their replies
    */
   public CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
@@ -140,8 +140,7 @@ public final class ServedHandler {
   }
 
   /**
-   * Stops calling the handler and waits for running calls, for at most 0.9 s. It does not wait for
-   * a call that itself closes the transport. Idempotent. If the calling thread is interrupted, the
+   * Stops calling the handler and waits for running calls, for at most 0.9 s. If the handler itself calls this method, the method does not wait for that call of the handler. Idempotent. If the calling thread is interrupted, the
    * method stops waiting and restores the interrupt.
    */
   public void close() {

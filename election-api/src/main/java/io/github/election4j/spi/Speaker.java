@@ -7,8 +7,7 @@ package io.github.election4j.spi;
 import java.util.Set;
 
 /**
- * The peer on the connection of a request, as far as the transport can identify it. A transport
- * only reports the identity of the peer. The engine decides what a speaker may send, by the same
+ * The peer at the other end of the connection on which a request arrived, as far as the transport can identify that peer. A transport only reports the identity of the peer. The engine decides which requests the peer may send, by the same
  * rules for all transports.
  *
  * @since 0.1
@@ -24,14 +23,14 @@ public sealed interface Speaker {
   record Untold() implements Speaker {}
 
   /**
-   * A peer that has stated no member id. It may send operator requests only.
+   * A peer that has not stated a member id. It may send operator requests only.
    *
    * @since 0.1
    */
   record Anonymous() implements Speaker {}
 
   /**
-   * A peer that claims a member id without proof.
+   * A peer that claims a member id but is not authenticated.
    *
    * @param memberId the claimed id; not null
    * @since 0.1
@@ -39,10 +38,9 @@ public sealed interface Speaker {
   record Greeted(String memberId) implements Speaker {}
 
   /**
-   * A peer that has proved its identity for the group of this transport. Proofs for other groups
-   * are not included.
+   * A peer that is authenticated for the group of this transport. Identities that the peer has in other groups are not included.
    *
-   * @param memberIds the proved member ids; empty for an operator; not null
+   * @param memberIds the authenticated member ids; empty for an operator; not null
    * @param operator whether the peer is an authenticated operator and may send admin commands; a
    *     member's certificate does not authenticate an operator
    * @since 0.1

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Carries requests to other members and delivers their requests. Requests may be lost, delayed,
+ * Sends this member's requests to other members, and delivers their requests to this member. Requests may be lost, delayed,
  * duplicated or reordered, and may get no reply. All methods are thread-safe.
  *
  * <p>A {@link ByteTransport} is easier to write. Implement this interface only for more speed or to
@@ -78,8 +78,7 @@ public interface Transport extends AutoCloseable {
   }
 
   /**
-   * Closes the transport. Only this method, or the return of {@link RequestHandler#failed}, may
-   * make a transport stop listening. Until then the transport must not refuse connections, because
+   * Closes the transport. A transport may stop listening only in this method, or after its call to {@link RequestHandler#failed} has returned. Until then the transport must not refuse connections, because
    * peers would conclude that the member is dead while it may still be active.
    *
    * <p>When this method returns, the address is free, the handler is not called again, and all

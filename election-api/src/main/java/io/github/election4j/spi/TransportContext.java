@@ -7,12 +7,12 @@ package io.github.election4j.spi;
 import io.github.election4j.Member;
 
 /**
- * The member that a transport belongs to.
+ * Describes the member for which a transport is opened.
  *
  * @param group the name of the cluster; a transport sends it with every message and refuses
  *     messages of other groups
  * @param self the member, with the address at which the transport must be reachable
- * @param incarnation increases with each start of the member's process
+ * @param incarnation a number that increases with each start of the member's process
  * @since 0.1
  */
 public record TransportContext(String group, Member self, long incarnation) {}

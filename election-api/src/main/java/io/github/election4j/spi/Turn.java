@@ -12,11 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets a transport batch the messages that a thread sends during one wake-up, called a turn. In a
- * turn, the thread runs all due timers or reads all received messages, often for many elections. At
+ * Lets a transport batch the messages that a thread sends each time it wakes up. An instance represents the work of one wake-up, which is called a <em>turn</em>. In a turn, the thread runs all due timers or reads all received messages, often for many elections. At
  * the end of the turn a transport can send all messages to one process together.
  *
- * <p>An engine runs its work in turns. A transport that sends each message at once can ignore this
+ * <p>The engine marks each turn by running the work inside {@link #take}. A transport that sends each message at once can ignore this
  * class.
  *
  * @since 0.1
@@ -24,14 +23,13 @@ import java.util.concurrent.TimeUnit;
 public final class Turn {
 
   /**
-   * How long a turn may defer its actions. The value is short compared with a lease, because
+   * How long the actions passed to {@link #atEnd} may be deferred. The value is short compared with a lease, because
    * messages that are deferred for longer may arrive too late.
    */
   static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /**
-   * The current turn of each thread. A {@code ThreadLocal} is not used, because access to it is
-   * slow in cold code.
+   * The current {@code Turn} of each thread that is inside {@link #take}. A {@code ThreadLocal} is not used, because it is slow before the JIT compiler has compiled the code.
    */
   private static final Map<Thread, Turn> CURRENT = new ConcurrentHashMap<>();
 
@@ -41,7 +39,7 @@ public final class Turn {
   private Turn() {}
 
   /**
-   * Runs code as one turn of the calling thread, or as a part of its current turn.
+   * Runs code on the calling thread, and then runs the actions that the code has deferred with {@link #atEnd}. In a nested call, the actions are deferred until the outermost call ends.
    *
    * @param work the code; not null
    */
@@ -62,9 +60,7 @@ public final class Turn {
   }
 
   /**
-   * Runs an action at the end of the calling thread's turn, and only once for equal actions. A turn
-   * that lasts for more than 5 ms also runs the pending actions before it ends. If the thread is
-   * not in a turn, the action runs at once.
+   * Defers an action until the calling thread's current call to {@link #take} ends. Equal actions that are pending together run only once. If more than 5 ms have passed since {@code take()} began or since the pending actions last ran, this method runs the pending actions early. Outside {@code take()}, the action runs at once.
    *
    * @param action must not block or throw; not null
    */
