@@ -92,7 +92,7 @@ public final class ElectionBuilder {
    * running for at least the staleness. The same condition applies after most voters have crashed
    * at the same time.
    *
-   * <p>On Kubernetes, prefer a list of pods. Its staleness is zero, so the first leader is elected
+   * <p>On Kubernetes, prefer a list of pods. The staleness of such a list is zero, so the first leader is elected
    * within seconds. A list of pods requires the artifact {@code election-kubernetes}, and a Role
    * that permits listing the pods of the namespace.
    *
@@ -128,7 +128,7 @@ public final class ElectionBuilder {
    * @param addresses returns the addresses of all running replicas, spelled the same on every
    *     replica. The supplier is called about once a second on a virtual thread while this member
    *     is the leader or knows no leader, and once by {@link #start()} unless {@link
-   *     #replicaAddress} is set. It may block. An exception or an empty result changes nothing
+   *     #replicaAddress} is set. It may block. If the supplier throws or returns an empty collection, the call has no effect
    * @return this builder
    */
   public ElectionBuilder replicas(Supplier<? extends Collection<String>> addresses) {
@@ -212,7 +212,7 @@ public final class ElectionBuilder {
    * Closing the member includes the hand-over. On Windows, Ctrl-C runs shutdown hooks, but {@code
    * taskkill /f} and {@link Process#destroy} do not.
    *
-   * @param enabled default false: the program closes the member itself
+   * @param enabled true to install the hook; by default false, so the program must close the member itself
    * @return this builder
    */
   public ElectionBuilder handOverOnShutdown(boolean enabled) {
@@ -283,7 +283,7 @@ public final class ElectionBuilder {
    * member that should vote immediately but lead only later, and call {@link Election#eligible}
    * when the application is ready.
    *
-   * @param atStart default true
+   * @param atStart whether the member is initially eligible; default true
    * @return this builder
    */
   public ElectionBuilder eligible(boolean atStart) {
@@ -308,8 +308,7 @@ public final class ElectionBuilder {
   /**
    * Sets the address of this replica. By default, the replica uses the first address in the replica
    * list that belongs to this machine and is free. If a DNS name does not list this machine yet,
-   * the replica uses the address of the machine's host name. As long as the replica belongs to no
-   * cluster, it switches to another address if the replica list omits its current address and
+   * the replica uses the address of the machine's host name. As long as the replica does not belong to a cluster, it switches to another address if the replica list omits its current address and
    * contains another address of this machine. Its {@linkplain ElectionStatus#memberId id} then
    * changes, but its tasks and listeners remain registered.
    *
@@ -391,14 +390,11 @@ public final class ElectionBuilder {
    * String)}. A member that already has a stored record of a cluster does not call the supplier.
    *
    * <p>All members must use the same count, and their suppliers must eventually return the same
-   * members. No member becomes the leader until all initial members have the same list, and every
-   * other member in the supplier's result has confirmed that it belongs to no cluster. If any of
+   * members. No member becomes the leader until all initial members have the same list, and every other member in the supplier's result has confirmed that it does not belong to a cluster. If any of
    * them already belongs to a cluster, this member waits to be added to that cluster.
    *
    * <p>An initial member has the priority that the supplier assigns to it, unless the member sets a
-   * {@link #priority} other than the default. If the supplier assigns no priorities and several
-   * groups discover their members at the same address, each group takes its priorities from {@link
-   * Member#rankedFor}.
+   * {@link #priority} other than the default. If the supplier does not assign priorities and several groups discover their members at the same address, {@link Member#rankedFor} assigns the priorities in each group.
    *
    * @param count the number of initial members; at least 2
    * @param supplier supplies the members, for example {@link MemberSuppliers#hosts}. It is called
@@ -447,8 +443,7 @@ public final class ElectionBuilder {
 
   /**
    * Sets the minimum number of voters that are needed to elect or keep a leader. This setting
-   * protects a cluster whose membership changes: a cluster that has shrunk below the minimum elects
-   * no leader.
+   * protects a cluster whose membership changes: a cluster that has shrunk below the minimum does not elect a leader.
    *
    * @param voters 1 to the number of voters; default 1; a majority of the voters is needed in any
    *     case
@@ -460,13 +455,12 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets whether a new cluster takes its first term from the wall clock, in hundredths of a second
+   * Sets whether a new cluster derives its first term from the wall clock, in hundredths of a second
    * since 1970, instead of starting at 1. A cluster that is re-created then issues higher fencing
    * tokens than its predecessor. Such terms need 64 bits. Enable this setting on all initial
-   * members or on none. It has no effect on an existing cluster. Replicas always take the first
-   * term from the clock.
+   * members or on none. It has no effect on an existing cluster. Replicas always derive the first term from the clock.
    *
-   * @param enabled default false
+   * @param enabled whether to derive the first term from the clock; default false
    * @return this builder
    */
   public ElectionBuilder firstTermFromClock(boolean enabled) {
@@ -638,7 +632,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets whether a refused connection proves that the member's process has ended. If so, the next
+   * Sets whether a refused connection to a member proves that the member's process has terminated. If so, the next
    * leader does not wait for the old lease to expire. {@link ElectionSettings.Lease} lists the
    * conditions for enabling this setting, and the consequences if they are not met.
    *
@@ -646,7 +640,7 @@ public final class ElectionBuilder {
    * machines whose firewall drops connection attempts, and without such a firewall a live process
    * can refuse connections.
    *
-   * @param stated default false
+   * @param stated whether you assert that those conditions hold; default false
    * @return this builder
    */
   public ElectionBuilder refusedMeansDead(boolean stated) {
@@ -694,7 +688,7 @@ public final class ElectionBuilder {
    * settings again. The timeouts are fixed, unless {@link #stretchUpTo(Duration)} is called
    * afterwards.
    *
-   * @param newSettings timing and rules
+   * @param newSettings the settings to use
    * @return this builder
    */
   public ElectionBuilder settings(ElectionSettings newSettings) {
@@ -728,7 +722,7 @@ public final class ElectionBuilder {
    * listeners or tasks. The warm-up stops if the member that started it observes an election, hands
    * over or is closed.
    *
-   * @param wanted default true
+   * @param wanted whether to run the warm-up; default true
    * @return this builder
    */
   public ElectionBuilder rehearse(boolean wanted) {
@@ -782,9 +776,8 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Removes the placeholder id and member that {@code builderFrom} sets if no property identifies
-   * the member. A program can then read its settings from properties, and pass the replica list by
-   * calling {@code replicas}.
+   * Removes the placeholder id and member that {@code builderFrom()} sets if no property identifies
+   * the member. A program can then read its settings from properties, and pass the replica list by calling {@code replicas()}.
    */
   private void dropSubstitute() {
     if (!replicas.isGiven() && properties.filter(GivenProperties::namesNobody).isPresent()) {
@@ -834,7 +827,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * The validated settings. For a replica, {@code plan} has the first address that the replica will
+   * The validated settings. For a replica, {@code plan} contains the first address that the replica will
    * try to bind.
    */
   private record Described(ElectionPlan plan, Optional<ReplicaChoice.Checked> replica) {}
@@ -844,7 +837,7 @@ public final class ElectionBuilder {
     return engine.or(() -> providers.engine(new Faults()));
   }
 
-  /** Returns the plan, or empty if there are errors. */
+  /** Returns the validated settings as an {@link ElectionPlan}, or empty if there are errors. */
   Optional<ElectionPlan> plan(Providers providers, Faults faults) {
     return describe(providers, faults).map(Described::plan);
   }

@@ -22,8 +22,8 @@ import java.util.Map;
  *
  * <p>No components will be added to these records. Further counters are in {@link NamedCounters}.
  *
- * @param elections elections in which this member was a candidate or was asked for its vote
- * @param leaderships leaderships of this member, and the time without a known leader
+ * @param elections the elections in which this member was a candidate or was asked for its vote
+ * @param leaderships how often this member gained and lost the leadership, and the time without a known leader
  * @param heartbeats heartbeats that this member sent as the leader
  * @param messages refused messages, and the counters of the transport
  * @param writes writes to the vote store, each with an fsync
@@ -38,7 +38,7 @@ public record ElectionCounters(
     Writes writes,
     Events events) {
 
-  /** The counters of a new member. */
+  /** The counters of a member that has just started, which are all zero. */
   static final ElectionCounters NOTHING =
       new ElectionCounters(
           new Elections(0, 0, Map.of(), new Answers(0, Map.of()), new Answers(0, Map.of())),
@@ -89,9 +89,9 @@ public record ElectionCounters(
   public enum Defeat {
     /** The votes did not arrive in time: they were split, or too few voters are reachable. */
     TIMED_OUT,
-    /** Too many voters refused the vote request. */
+    /** So many voters refused the vote request that the candidate could not win. */
     REFUSED,
-    /** Another member won, or started a later term. */
+    /** Another member won the election, or started a higher term. */
     OVERTAKEN,
     /**
      * The election was over before the candidate's own vote was on disk: this member's disk is
@@ -148,7 +148,7 @@ public record ElectionCounters(
      * the first leader.
      */
     NO_LEADER,
-    /** The earlier leader handed over to this member. */
+    /** The previous leader handed the leadership over to this member. */
     HANDED_OVER
   }
 
@@ -165,7 +165,7 @@ public record ElectionCounters(
     HANDED_OVER,
     /** The lease expired, because no quorum responded in time to renew it. */
     LEASE_ENDED,
-    /** Another member started a later term. */
+    /** Another member started a higher term. */
     OVERTAKEN,
     /** {@link Election#reset} was called. */
     RESET,
@@ -211,14 +211,13 @@ public record ElectionCounters(
   public record Heartbeats(long sent, long answered, long late, long failed) {}
 
   /**
-   * Counts refused messages and signs of dead processes, and holds the counters of the transport.
+   * Counts refused messages and indications that a peer has crashed, and includes the counters of the transport.
    *
-   * @param refusedRequests refused requests that no correct member sends: from a copied process, a
-   *     wiped disk or an attacker, for example
-   * @param refusedReplies refused replies that no correct member sends, with the reason {@link
+   * @param refusedRequests requests that were refused because a correct member would not send them. They may come from a duplicated process, a member with a wiped disk, or an attacker
+   * @param refusedReplies replies that were refused because a correct member would not send them, with the reason {@link
    *     Refusal#OTHER_SPEAKER}, {@link Refusal#OTHER_FOUNDERS}, {@link Refusal#OTHER_DISK}, {@link
    *     Refusal#EARLIER_START} or {@link Refusal#IMPLAUSIBLE}
-   * @param evidence signs that a peer's process has ended, as seen by the transport
+   * @param evidence the indications, reported by the transport, that a peer's process has terminated
    * @param transport the counters of the transport, by their documented names, in display order:
    *     for example accepted connections, and refused connections by reason
    * @since 0.1
@@ -246,21 +245,21 @@ public record ElectionCounters(
    * @since 0.1
    */
   public enum Refusal {
-    /** The sender in the message is not the peer on the connection. */
+    /** The sender id in the message does not match the peer at the other end of the connection. */
     OTHER_SPEAKER,
     /** The configuration does not contain the sender. */
     NO_MEMBER,
     /**
-     * The sender has a different state directory from the directory in which its vote was stored.
+     * The sender's state directory is not the directory that the cluster has recorded for that member, for example because the disk was wiped.
      */
     OTHER_DISK,
-    /** A later process with the sender's id is already known. */
+    /** The message comes from an old process: a newer process with the same member id is already known. */
     EARLIER_START,
-    /** An earlier process with the sender's id is still alive. */
+    /** The sender is a second process: an older process with the same member id is still running. */
     SECOND_PROCESS,
     /** The sender has a different list of initial members. */
     OTHER_FOUNDERS,
-    /** The content is impossible for a correct member. */
+    /** The message contains values that a correct member would never send. */
     IMPLAUSIBLE,
     /** The heartbeat was a duplicate, or arrived after a newer heartbeat. */
     ALREADY_HEARD
@@ -271,8 +270,8 @@ public record ElectionCounters(
    * each voter.
    *
    * @param count the number of finished writes
-   * @param mean their average duration; zero if there was none
-   * @param worst the longest duration; zero if there was none
+   * @param mean the average duration of a write; zero if there were no writes
+   * @param worst the longest duration of a write; zero if there were no writes
    * @since 0.1
    */
   public record Writes(long count, Duration mean, Duration worst) {
@@ -285,7 +284,7 @@ public record ElectionCounters(
   }
 
   /**
-   * Counts the events that are queued for listeners, and those that were dropped.
+   * Counts the events that are queued for listeners, and the events that were dropped.
    *
    * @param waiting how many events are queued for the slowest listener
    * @param leftOut how many events were dropped because a listener was too slow: see {@link

@@ -33,7 +33,7 @@ public sealed interface ElectionEvent {
    * The member has started and takes part in elections.
    *
    * @param term the stored term; 0 on the first start
-   * @param role follower or observer
+   * @param role {@link Role#FOLLOWER} or {@link Role#OBSERVER}
    * @since 0.1
    */
   record Started(long term, Role role) implements ElectionEvent {
@@ -85,7 +85,7 @@ public sealed interface ElectionEvent {
    * perhaps not active yet.
    *
    * @param term the term
-   * @param leader the new leader; empty if the member knows none
+   * @param leader the new leader; empty if no leader is known
    * @since 0.1
    */
   record LeaderElected(long term, Optional<Leader> leader) implements ElectionEvent {
@@ -128,7 +128,7 @@ public sealed interface ElectionEvent {
    * If the leadership ended in a hand-over, the lease was therefore not released.
    *
    * @param term the term of the task
-   * @param overrun the time since the interrupt
+   * @param overrun the time since the task was interrupted
    * @since 0.1
    */
   record TaskOverrun(long term, Duration overrun) implements ElectionEvent {
@@ -174,7 +174,7 @@ public sealed interface ElectionEvent {
   }
 
   /**
-   * A problem that needs an operator.
+   * The member has detected a problem that requires an operator's attention.
    *
    * @param term the member's term
    * @param message the problem, the expected state, and what to do

@@ -33,8 +33,7 @@ public record ElectionSettings(
     String group, Timing timing, Lease lease, int minimumQuorum, HandOver handOver) {
 
   /**
-   * The initial settings of a builder, except that they have the fixed timeouts of {@link
-   * Timing#LOCAL}. A builder on which no timing is set uses a lease duration of 1 s, which is
+   * The default settings, with the fixed timeouts of {@link Timing#LOCAL}. They match the defaults of a builder except for the timing: a builder on which no timing is set uses a lease duration of 1 s, which is
    * {@linkplain ElectionBuilder#stretchUpTo(Duration) lengthened} after delays.
    */
   public static final ElectionSettings DEFAULTS =
@@ -59,7 +58,7 @@ public record ElectionSettings(
    * @param heartbeatInterval the time between two heartbeats of a leader; at most half of {@code
    *     minElectionTimeout}, so that one lost heartbeat does not cause an election
    * @param minElectionTimeout the shortest time without a heartbeat after which a follower starts
-   *     an election; until then the leader counts as alive
+   *     an election; until then the follower assumes that the leader is alive
    * @param maxElectionTimeout the longest time without a heartbeat after which a follower starts an
    *     election; more than {@code minElectionTimeout}, because each wait is chosen at random
    *     between the two (Raft 5.2)
@@ -122,10 +121,9 @@ public record ElectionSettings(
    * The settings of the lease that makes leadership exclusive. A leader holds the lease while a
    * quorum is committed not to help any other member become active.
    *
-   * <p>With {@code refusedMeansDead} you state that a refused connection proves that the member's
-   * process has ended. The next leader then does not wait for the old lease to expire: the next
+   * <p>By enabling {@code refusedMeansDead}, you assert that a refused connection to a member proves that the member's process has terminated. The next leader then does not wait for the old lease to expire: the next
    * leader is active a few milliseconds after a {@code kill -9}, and leadership is still exclusive.
-   * The library cannot verify your statement. Enable the setting only if all of the following
+   * The library cannot verify this assertion. Enable the setting only if all of the following
    * conditions hold for every member:
    *
    * <ul>
@@ -157,7 +155,7 @@ public record ElectionSettings(
    *     0, less than 0.5; with the drift {@code d}, the length of the lease is {@code promise * (1
    *     - d) / (1 + d)}
    * @param activation when an elected member becomes active
-   * @param refusedMeansDead whether a refused connection proves that the member's process has ended
+   * @param refusedMeansDead whether a refused connection to a member proves that the member's process has terminated
    * @since 0.1
    */
   public record Lease(
@@ -181,8 +179,7 @@ public record ElectionSettings(
     }
 
     /**
-     * Returns the length of the lease, counted from the sending of the latest heartbeat that a
-     * quorum has answered.
+     * Returns the length of the lease, measured from the moment at which the leader sent the latest heartbeat that a quorum has acknowledged.
      *
      * @return {@code promise * (1 - d) / (1 + d)}
      */
@@ -222,11 +219,11 @@ public record ElectionSettings(
    * @since 0.1
    */
   public enum AllowAdmin {
-    /** Callers on the same machine. */
+    /** Callers on the same machine may send admin commands. */
     LOOPBACK,
-    /** No caller. */
+    /** No caller may send admin commands. */
     NONE,
-    /** Callers with an operator's certificate; a member's certificate is not sufficient. */
+    /** Callers with an operator's certificate may send admin commands; a member's certificate is not sufficient. */
     TLS
   }
 
@@ -263,7 +260,7 @@ public record ElectionSettings(
   /**
    * Returns a copy of these settings with the given minimum quorum.
    *
-   * @param newMinimumQuorum the fewest voters that make a quorum
+   * @param newMinimumQuorum the minimum number of voters in a quorum
    * @return changed settings
    */
   public ElectionSettings withMinimumQuorum(int newMinimumQuorum) {

@@ -74,7 +74,7 @@ public record ElectionStatus(
   }
 
   /**
-   * Creates a status without counters and peers.
+   * Creates a status with zero counters and an empty list of peers.
    *
    * @param role the role of the member
    * @param term the member's term

@@ -88,9 +88,9 @@ final class FounderRules {
     }
   }
 
-  /** Validates a member that lists only itself and discovers the other initial members. */
+  /** Validates the settings of a member that discovers the other initial members. Its list of members must contain only that member. */
   void checkExpecting(String ownId, List<Member> named, int count, int minimumQuorum) {
-    // This member may be a witness, because one of the discovered members can be the leader.
+    // Accept priority 0 (a witness, which never leads), because a discovered member can lead.
     checkFounders(
         ownId,
         named.stream()
@@ -110,7 +110,7 @@ final class FounderRules {
     }
   }
 
-  /** Validates a member that lists only itself and joins a running cluster. */
+  /** Validates the settings of a member that joins a running cluster. No other members may be configured. */
   void checkJoining(Member self, boolean knowsOthers) {
     faults.addAll(MembershipRules.faults(self, this::addressFault));
     if (knowsOthers) {

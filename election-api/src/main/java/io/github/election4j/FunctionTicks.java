@@ -20,25 +20,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Computes the ticks of {@link Schedule#of}. When the zone's offset changes, as for daylight saving
- * time, cron parsers skip ticks, repeat ticks or even return earlier times. So near such a change,
- * this class calls a function that depends on the local time with a fixed offset, and converts the
- * results to the zone.
+ * Computes the ticks (due times) of a schedule that was created by {@link Schedule#of}. When the zone's offset changes, as for daylight saving
+ * time, cron parsers skip ticks, repeat ticks or even return earlier times. Near such a change, if the schedule's function depends only on the local time, this class therefore calls the function with a fixed offset instead of the zone, and converts the results to the zone.
  */
 final class FunctionTicks {
   /** The largest amount by which a change of a zone's offset has ever moved the clocks. */
   private static final Duration MAX_SHIFT = Duration.ofDays(1);
 
   /**
-   * An offset that is not a multiple of any usual period. A function that computes with instants
-   * therefore returns different local times for this offset and for UTC.
+   * The offset with which {@link #dependsOnLocalTime} probes a function. It is not a multiple of any usual period, so a function that computes with instants returns different local times for this offset and for UTC.
    */
   private static final ZoneOffset ODD_OFFSET = ZoneOffset.ofTotalSeconds(433);
 
   /**
    * A tick beyond this horizon is returned without examining each offset change before the tick. A
-   * function may return {@code LocalDateTime.MAX} to mean "never", which is two billion changes
-   * ahead.
+   * function may return {@code LocalDateTime.MAX} to mean "never", which is two billion offset changes ahead.
    */
   private static final Duration HORIZON = Duration.ofDays(36_525);
 
@@ -125,9 +121,9 @@ final class FunctionTicks {
 
   /** Returns the next tick, assuming that {@code change} is the zone's only offset change. */
   private Optional<Instant> nextAround(ZoneOffsetTransition change, Instant after) {
-    // The skipped or repeated local times last until end. The old offset applies until then, which
-    // delays a skipped time by the length of the gap, and selects the first occurrence of a
-    // repeated time.
+    // The variable "end" is the end of the skipped or repeated local times. Applying the old offset
+    // until then delays a skipped time by the length of the gap, and selects the first occurrence
+    // of a repeated time.
     LocalDateTime end = change.isGap() ? change.getDateTimeAfter() : change.getDateTimeBefore();
     Optional<Instant> withOldOffset =
         nextLocal(LocalDateTime.ofInstant(after, change.getOffsetBefore()))
@@ -156,8 +152,7 @@ final class FunctionTicks {
   }
 
   /**
-   * Returns whether {@code tick} is the second occurrence of an earlier tick's local time, and no
-   * further tick follows within the length of the overlap. Used for functions for which {@link
+   * Returns whether {@code tick} has the same local time as an earlier tick because the clocks were set back, and no further tick follows within the amount by which they were set back. Used for functions for which {@link
    * #dependsOnLocalTime} is false.
    */
   private boolean isRepeatedTime(ZonedDateTime tick) {

@@ -35,8 +35,7 @@ import java.util.stream.Stream;
 final class GivenProperties implements PropertySource {
 
   /**
-   * Settings of the builder or the command that are not valid as property keys, each with the
-   * advice for its error message.
+   * Names of builder settings and command-line options that are not valid as property keys. Each name is paired with the advice that its error message gives.
    */
   private static final List<Map.Entry<String, String>> NO_KEYS =
       List.of(
@@ -73,8 +72,8 @@ final class GivenProperties implements PropertySource {
     GivenProperties properties = new GivenProperties(lookup);
     ElectionBuilder builder = ElectionProperties.builder(properties, UnaryOperator.identity());
     properties.read("group", PropertyValues::name).ifPresent(builder::group);
-    // After an error, the code above skips some keys. Read every known key, so that the skipped
-    // keys are not reported as unknown.
+    // After an error, ElectionProperties.builder() skips some keys. Read every known key, so that
+    // the skipped keys are not reported as unknown.
     Settings.ALL.forEach(setting -> properties.given(setting.key()));
     properties.refuseContradictions();
     return builder.from(properties);
@@ -125,8 +124,7 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * Removes the error about the missing id. Called when the program makes the member a replica by
-   * calling {@code replicas} on the builder.
+   * Removes the error about the missing id. Called when the program makes the member a replica by calling {@code replicas()} on the builder.
    */
   void requireNoId() {
     faults.removeIf(fault -> fault.setting().equals("id"));
@@ -137,11 +135,10 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * Returns the errors in the properties, followed by the builder's errors, in which property keys
-   * replace the builder's names of the settings. Call this method after {@link #applyTo}, because a
+   * Returns the errors in the properties, followed by the builder's errors. In the builder's errors, each setting name is replaced by the corresponding property key. Call this method after {@link #applyTo}, because a
    * transport may have keys of its own.
    *
-   * @param hasStorage whether the builder needs no further storage for the vote, which makes the
+   * @param hasStorage whether the builder already has a storage for the vote or configures a replica, which makes the
    *     key {@code state} optional
    */
   List<Fault> faultsWith(List<Fault> ofBuilder, boolean hasStorage) {
@@ -149,7 +146,7 @@ final class GivenProperties implements PropertySource {
     all.addAll(faults);
     all.removeIf(fault -> hasStorage && fault.setting().equals("state") && !has("state"));
     for (Fault fault : ofBuilder) {
-      // If no storage is set, the error for the key "state" already reports that.
+      // Skip the builder's error about missing storage, which duplicates the error for "state".
       if (hasStorage || !fault.setting().equals("storage")) {
         String value =
             Settings.keyOf(fault.setting())
@@ -196,7 +193,7 @@ final class GivenProperties implements PropertySource {
 
   /**
    * Returns the name of a key for error messages. The name is {@code members} if the user wrote the
-   * plural, because frameworks map the command's variable {@code ELECTION_MEMBERS} to that key.
+   * plural, because frameworks map the environment variable {@code ELECTION_MEMBERS} to the key {@code members}.
    */
   @Override
   public String name(String key) {
@@ -211,7 +208,7 @@ final class GivenProperties implements PropertySource {
   @Override
   public void refuse(String key, String found, String rule) {
 
-    // If checkForm has rejected the value, parsing fails too, but the parser's error would mislead.
+    // If checkForm() has already rejected the value, a second error from the parser would mislead.
     if (!refusedForms.contains(key)) {
       faults.add(new Fault(name(key), withSpelling(key, found), rule));
     }
@@ -240,7 +237,7 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * Returns the values that are not blank under all names of a key. {@code setting} is empty for a
+   * Returns the non-blank values of a key and of its aliases. {@code setting} is empty for a
    * key of a custom transport.
    */
   private List<Found> find(String key, Optional<Setting> setting) {
@@ -280,15 +277,15 @@ final class GivenProperties implements PropertySource {
                         "a list without [%d]".formatted(index),
                         "expected indexes from 0 without a gap"));
       }
-      // Only different values conflict, because frameworks return the same value for several
-      // spellings, and return a list both as elements and as one string.
+      // Report a conflict only if the values differ, because frameworks return the same value for
+      // several spellings of a key, and return a list both as elements and as one string.
       if (!Settings.valuesOf(key, joined(other)).equals(Settings.valuesOf(key, value))) {
         String kind = other instanceof Elements ? "the list " + other.key() + "[...]" : other.key();
         refuseForm(key, "given with " + kind, "expected one of the two keys");
       }
     }
-    // The escapes in a property were removed when it was loaded. A path with characters such as '#'
-    // or ';' is therefore accepted only if the path exists.
+    // Escape characters were removed when the property was loaded, so a '#' or ';' in a path cannot
+    // be distinguished from a trailing comment. Such a path is accepted only if it exists.
     if (!(isPath && WrittenText.exists(value))) {
       WrittenText.commentRule(value, isPath)
           .or(() -> isPath ? WrittenText.pathRule(value) : Optional.empty())

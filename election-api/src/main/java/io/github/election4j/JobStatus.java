@@ -10,8 +10,7 @@ import java.util.Optional;
 
 /**
  * The status of one {@linkplain Election#schedule scheduled job} as recorded on this member,
- * regardless of which member has run the job: see {@link Election#jobs()}. Immutable. All times are
- * those of the wall clock of the member that ran the job.
+ * regardless of which member has run the job: see {@link Election#jobs()}. Immutable. All times come from the wall clock of the member that ran the job.
  *
  * @since 0.1
  */
@@ -36,19 +35,19 @@ public interface JobStatus {
    * while there is no leader or while the previous run continues. During this member's {@linkplain
    * Schedule#withInitialDelay initial delay}, the time is no earlier than the end of that delay.
    *
-   * @return the time; empty if there is no further tick, or if a fixed delay has not begun
+   * @return the time; empty if the schedule has no further due time, or if the schedule has a fixed delay that has not begun yet
    */
   Optional<Instant> nextTick();
 
   /**
    * Returns the run that started last.
    *
-   * @return the run, which may still be under way; empty if no run is known
+   * @return the run, which may still be in progress; empty if no run is known
    */
   Optional<Run> latestRun();
 
   /**
-   * Returns the run under way. After a leader has crashed, this method still returns that leader's
+   * Returns the run that is in progress. After a leader has crashed, this method still returns that leader's
    * run until the next leader is elected.
    *
    * @return the latest run, unless it has ended
@@ -56,7 +55,7 @@ public interface JobStatus {
   Optional<Run> running();
 
   /**
-   * Returns the outcome of the last run that is no longer under way.
+   * Returns the outcome of the most recent run that has ended.
    *
    * @return the outcome; empty if no run is known to have ended
    */
@@ -77,7 +76,7 @@ public interface JobStatus {
   Optional<Duration> lastSuccessDuration();
 
   /**
-   * The start of one run.
+   * Describes when, on which member and in which term a run of the job started.
    *
    * @since 0.1
    */
@@ -86,7 +85,7 @@ public interface JobStatus {
     /**
      * Returns the value of {@link ScheduledRun#scheduledTime()}.
      *
-     * @return the tick, or the start of a run that has no tick
+     * @return the time at which the run was due, or the start time of a run that has no due time
      */
     Instant scheduledTime();
 
@@ -113,25 +112,23 @@ public interface JobStatus {
   }
 
   /**
-   * How a run has ended.
+   * The outcome of a run of a scheduled job.
    *
    * @since 0.1
    */
   enum Outcome {
     /**
-     * The job has returned normally, and its run was not cut short by the end of the leadership.
+     * The job returned normally, and was not interrupted by the end of the leadership.
      */
     SUCCEEDED,
-    /** The job has thrown an exception. */
+    /** The job threw an exception. */
     FAILED,
     /**
-     * The job was interrupted, or its lease ended before it returned. With {@link
-     * Schedule#atLeastOnceWithin}, a run that has stopped for a hand-over has this outcome too.
+     * The job was interrupted, or the leader's lease ended before the job returned. With {@link Schedule#atLeastOnceWithin}, a run that stopped early because of a hand-over has this outcome too.
      */
     INTERRUPTED,
     /**
-     * The leader has not reported the end of the run, usually because the leader crashed or was cut
-     * off.
+     * The leader did not report the end of the run, usually because the leader crashed or was partitioned from the other members.
      */
     UNKNOWN
   }

@@ -22,9 +22,8 @@ public interface Leadership {
    * and have those systems reject any term lower than the highest term they have seen.
    *
    * <p>Persistent members continue from their stored term after a restart. {@linkplain
-   * ElectionBuilder#replicas(String) Replicas} that form a new cluster take its first term
-   * {@linkplain ElectionBuilder#firstTermFromClock from the wall clock}, so their terms keep
-   * increasing unless the clock is behind the earlier terms. Other members that do not store their
+   * ElectionBuilder#replicas(String) Replicas} that form a new cluster derive the first term
+   * {@linkplain ElectionBuilder#firstTermFromClock from the wall clock}, so their terms keep increasing unless the clock yields a value below the earlier terms. Other members that do not store their
    * votes can repeat a term.
    *
    * @return the term, at least 1

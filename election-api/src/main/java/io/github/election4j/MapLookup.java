@@ -31,8 +31,7 @@ final class MapLookup implements PropertyLookup {
   private static final Pattern INDEX = Pattern.compile("(?:\\[(\\d{1,9})]|[._](\\d{1,9})_{0,2})$");
 
   /**
-   * Matches the environment variables that Kubernetes and Docker set for a service whose name
-   * begins with the prefix. Any separator matches, because frameworks replace the underscores.
+   * Matches the environment variables that Kubernetes and Docker set for a service whose name begins with the key prefix, such as {@code ELECTION_SERVICE_HOST}. The pattern accepts any separator, because frameworks replace the underscores.
    */
   private static final Pattern OF_A_SERVICE =
       Pattern.compile(
@@ -41,12 +40,11 @@ final class MapLookup implements PropertyLookup {
   private static final Pattern SERVICE_URL = Pattern.compile("(?:tcp|udp|sctp)://.*");
 
   /**
-   * Environment variables that the command sets or reads. They are skipped, because a program can
-   * inherit them from the command.
+   * The normalized names of {@code ELECTION_TERM} and {@code ELECTION_JAVA_OPTIONS}, which the {@code election} command sets or reads. They are skipped, because a program can inherit these environment variables from the command.
    */
   private static final Set<String> OF_THE_COMMAND = Set.of("term", "javaoptions");
 
-  /** A byte-order mark, as {@code Properties.load} reads it from a stream. */
+  /** A UTF-8 byte-order mark decoded as Latin-1, which is how {@code Properties.load()} reads it from a stream. */
   private static final String MARK_IN_LATIN_1 = "\u00ef\u00bb\u00bf";
 
   /** One property. {@code name} is {@code key} without the prefix and the index. */
@@ -136,8 +134,8 @@ final class MapLookup implements PropertyLookup {
         found.add(new Text(entry.key(), entry.value()));
         continue;
       }
-      // If an index occurs in two spellings, return the second value separately, so that a conflict
-      // is reported as for a key with two spellings.
+      // If an index occurs in two spellings, such as key[0] and key.0, return the second value
+      // separately, so that the caller reports a conflict as it does for two spellings of a key.
       Map<Integer, String> list = lists.computeIfAbsent(entry.key(), key -> new TreeMap<>());
       if (list.putIfAbsent(entry.index().get(), entry.value()) != null) {
         found.add(new Text(entry.key(), entry.value()));

@@ -33,8 +33,8 @@ public final class MemberSuppliers {
 
         @Override
         public String nameOf(InetAddress address) throws UnknownHostException {
-          // Create a new InetAddress to force a reverse lookup. The given address would return the
-          // name from which it was resolved.
+          // Create a new InetAddress to force a reverse lookup. On the given address, getHostName()
+          // would return the name from which that address was resolved.
           return InetAddress.getByAddress(address.getAddress()).getHostName();
         }
       };
@@ -78,9 +78,7 @@ public final class MemberSuppliers {
    * list for such pods, because {@link Election#syncMembers} removes a skipped member.
    *
    * <p>Each call of the supplier resolves the names again, as with {@link #dns}, and blocks during
-   * the lookups. The supplier throws an {@link UncheckedIOException} if an unidentified address has
-   * no reverse DNS name, if such an address has a reverse DNS name in this service that does not
-   * resolve back to the address, or if all addresses are skipped.
+   * the lookups. The supplier throws an {@link UncheckedIOException} if all addresses are skipped, or if no id is found for an address that either has no reverse DNS name or has a name in this service that does not resolve back to the address.
    *
    * @param host the name; not null
    * @param port the port of all members, 1 to 65535

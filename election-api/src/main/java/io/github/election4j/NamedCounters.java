@@ -53,7 +53,7 @@ public final class NamedCounters {
    * Creates an instance from the counters that every engine provides. Applications call {@link
    * Election#namedCounters()}.
    *
-   * @param all the counters of a status
+   * @param all the value of {@link ElectionStatus#counters()}
    * @param tasks the state of the tasks
    * @param runsCutShort see {@link Election#runsCutShort()}
    * @return the named counters
@@ -123,8 +123,7 @@ public final class NamedCounters {
 
   /**
    * Returns the counters under the names used by {@code election status --json}, such as {@code
-   * heartbeats-sent} and {@code elections-lost-timed-out}. The map has no entry for a kind that has
-   * not occurred. It also omits a counter of the transport if the value is negative, or if the name
+   * heartbeats-sent} and {@code elections-lost-timed-out}. A counter that is broken down by kind has entries only for the kinds that have occurred. The map also omits a counter of the transport if the value is negative, or if the name
    * is invalid or already in use.
    *
    * @return an unmodifiable map in display order; a value whose name ends in {@code -micros} is a

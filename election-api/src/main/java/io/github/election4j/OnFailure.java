@@ -51,8 +51,7 @@ public final class OnFailure {
 
   /**
    * Returns a policy under which the member keeps leading, and runs the task again after the delay.
-   * This policy suits failures that affect all members, such as a database that is down. A new
-   * leadership starts the task at once.
+   * This policy suits failures that affect all members, such as a database that is down. If the member becomes the leader again in a new term, the task starts immediately.
    *
    * @param first the delay after the first failure
    * @param max the longest delay
@@ -89,9 +88,9 @@ public final class OnFailure {
   }
 
   /**
-   * Returns whether the member gives up the leadership.
+   * Returns whether the member gives up the leadership when the task fails.
    *
-   * @return false if the member runs the task again within the leadership
+   * @return true for a resign policy; false if the member remains the leader and runs the task again
    */
   public boolean resigns() {
     return resigns;

@@ -46,12 +46,12 @@ public record PeerStatus(
   }
 
   /**
-   * The time from a request to its answer. For a vote request, and for a heartbeat with a new
+   * The round-trip time of requests to the peer. For a vote request, and for a heartbeat with a new
    * configuration, it includes the peer's write to disk.
    *
-   * @param latest the time of the latest answer
+   * @param latest the round-trip time of the latest request that was answered
    * @param smoothed a moving average in which each new answer has a weight of one eighth
-   * @param worst the longest time in the last minute; zero if the peer did not reply in that minute
+   * @param worst the longest round-trip time in the last minute; zero if the peer did not reply in that minute
    * @since 0.1
    */
   public record RoundTrip(Duration latest, Duration smoothed, Duration worst) {
@@ -94,22 +94,21 @@ public record PeerStatus(
     UNKNOWN_NAME,
     /** The peer's address is unreachable. */
     NO_ROUTE,
-    /** A member of another group is at the peer's address. */
+    /** The peer's address belongs to a member of another group. */
     OTHER_GROUP,
-    /** A different member is at the peer's address. */
+    /** The peer's address belongs to a different member. */
     OTHER_MEMBER,
     /** The peer has a different list of initial members. */
     FOUNDERS_DIFFER,
     /** Two processes have the same member id, and the earlier process still sends messages. */
     STALE_INCARNATION,
     /**
-     * The peer or this member has a different state directory from the directory in which its vote
-     * was stored.
+     * The state directory of the peer, or of this member, is not the directory that the cluster has recorded for that member, for example because the disk was wiped.
      */
     OTHER_DISK,
-    /** One of the two members does not have the other in its configuration. */
+    /** The peer's configuration does not contain this member, or vice versa. */
     NOT_A_MEMBER,
-    /** Another reason; see the detail. */
+    /** Any other problem, which {@link Trouble#detail()} describes. */
     OTHER
   }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 /** Looks up a property by name, regardless of how its key is spelled in the source. */
 interface PropertyLookup {
 
-  /** One key of the source, with one value or with a list. */
+  /** A key that was found in the source, with either a single value or a list of values. */
   sealed interface Found {
     /** Returns the key as it is spelled in the source. */
     String key();
@@ -22,7 +22,7 @@ interface PropertyLookup {
   record Elements(String key, Map<Integer, String> byIndex) implements Found {}
 
   /**
-   * Returns the spellings of {@code name} that have a value. If {@code isList} is true, indexed
+   * Returns the keys that are spellings of {@code name}, with their values. If {@code isList} is true, indexed
    * keys such as {@code name[0]} are always searched too.
    */
   List<Found> find(String name, boolean isList);

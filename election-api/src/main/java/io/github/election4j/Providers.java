@@ -39,7 +39,7 @@ final class Providers {
   /** Caches the results of {@link #addressFault}, keyed by the transport and the address. */
   private final Map<List<Object>, Optional<String>> addressFaults = new HashMap<>();
 
-  /** Caches the resolved destinations, keyed by the transport and the list of addresses. */
+  /** Caches the results of {@link #destinations(TransportProvider, List)}, keyed by the transport and the list of addresses. */
   private final Map<List<Object>, Map<String, Set<String>>> destinations = new HashMap<>();
 
   Optional<ElectionEngine> engine(Faults faults) {
@@ -233,7 +233,7 @@ final class Providers {
     }
   }
 
-  /** The providers found; {@code toString} lists them for a message. */
+  /** The usable and the broken providers of one service. {@code toString()} lists them for an error message. */
   private record Found<S>(List<Candidate<S>> usable, List<String> broken) {
 
     @Override

@@ -5,7 +5,7 @@
 package io.github.election4j;
 
 /**
- * The state after {@link ElectionRecovery}. No component is null.
+ * The state of a member after a {@linkplain ElectionRecovery recovery}. No component is null.
  *
  * @param memberId the owner of the state directory
  * @param group the name of the cluster

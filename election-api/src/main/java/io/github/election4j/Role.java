@@ -29,11 +29,11 @@ public enum Role {
    * added to the cluster, or was removed from the cluster.
    */
   OBSERVER,
-  /** The member is closed and takes no part in elections. This role is final. */
+  /** The member is closed and takes no part in elections. This is a terminal role. */
   CLOSED,
   /**
    * The member has stopped because it could not continue safely: see {@link
-   * ElectionStatus#failure()}. This role is final, and does not change even after {@link
+   * ElectionStatus#failure()}. This is a terminal role, which does not change even after {@link
    * Election#close()}. Fix the reported cause and restart the member.
    */
   FAILED

@@ -52,7 +52,7 @@ public final class Schedule {
   }
 
   /**
-   * Returns a schedule with a tick at each multiple of a period, counted from 1970 in UTC. All
+   * Returns a schedule with a tick (a due time) at each multiple of a period, counted from 1970 in UTC. All
    * members therefore have the same ticks, and a restart does not shift them. For example, a period
    * of ten minutes gives ticks at 12:00, 12:10, and so on.
    *
@@ -76,7 +76,7 @@ public final class Schedule {
   }
 
   /**
-   * Returns a schedule with one tick per day. If daylight saving time skips the given time of day,
+   * Returns a schedule with one tick (due time) per day. If daylight saving time skips the given time of day,
    * the tick is delayed by the length of the gap. If the time of day occurs twice, the tick is at
    * the first occurrence.
    *
@@ -114,9 +114,9 @@ public final class Schedule {
    * Quartz, call {@code setTimeZone} with the argument's zone in each call.
    *
    * <p>The function may add a duration to its argument, as {@code after.plusDays(3)} does. Such
-   * ticks have no fixed times: they depend on when a leader first planned the job, and they shift
+   * ticks have no fixed times: they depend on when a leader first scheduled the job, and they shift
    * after missed ticks. For fixed times, use {@link #every}. A schedule whose last tick has passed
-   * is accepted with a line in the log, but a schedule that has had no tick since 1970 is refused.
+   * is accepted and a message is logged, but a schedule that has had no tick since 1970 is refused.
    *
    * @param next returns the first tick after its argument, or null if there is none. It must return
    *     quickly, and give the same result for the same argument on all members
@@ -145,7 +145,7 @@ public final class Schedule {
 
   /**
    * Returns a schedule with a delay from the end of each run to the start of the next, which suits
-   * polling. Each leadership begins with a run, so frequent deployments cannot starve the job.
+   * polling. Each new leader runs the job at once, so frequent deployments cannot starve the job.
    *
    * @param delay 0 to 100 years
    * @return the schedule
@@ -161,7 +161,7 @@ public final class Schedule {
   }
 
   /**
-   * Returns a copy of this schedule with an initial delay. A member starts no run until the delay
+   * Returns a copy of this schedule with an initial delay. A member does not start a run until the delay
    * has passed since the member registered the job. If a tick falls within the delay, the job runs
    * late.
    *
@@ -177,7 +177,7 @@ public final class Schedule {
    * tick again if that tick lies within the given time, and no member has a record that its run has
    * finished. The repeated run has the same {@link ScheduledRun#scheduledTime()}.
    *
-   * <p>A run that returns or throws has finished, so <b>an exception causes no retry.</b> A run has
+   * <p>A run that returns or throws has finished, so <b>a run that throws an exception is not retried.</b> A run has
    * not finished if it was killed or interrupted, if {@link ScheduledRun#isHandingOver()} has
    * returned true to it, if it has thrown during a hand-over, or if no thread could be started for
    * it.
@@ -185,8 +185,7 @@ public final class Schedule {
    * <p>The job must tolerate a second run of a tick. Without a state directory, the records are
    * lost when all members restart, so the leader then repeats even a tick that has finished. For
    * the same reason, the first deployment of the job runs its latest tick, if that tick lies within
-   * the given time. If the leader crashes during three runs of a tick, the tick is given up with a
-   * warning, because the job may be the cause of the crashes.
+   * the given time. If the leader crashes during three runs of a tick, the tick is abandoned with a warning, because the job may be the cause of the crashes.
    *
    * <p>A schedule with a fixed delay cannot have this option, because such a job already runs at
    * the start of each leadership.
@@ -209,7 +208,7 @@ public final class Schedule {
   }
 
   /**
-   * Returns the first tick after the given time.
+   * Returns the first tick (due time) of this schedule after the given time.
    *
    * @param after any time
    * @return the tick; empty if there is no further tick, or if this schedule has a fixed delay

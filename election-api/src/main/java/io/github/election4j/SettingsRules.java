@@ -15,7 +15,7 @@ import java.util.List;
 final class SettingsRules {
 
   /**
-   * One and a half times the maximum task grace period, so that a valid close timeout exists for
+   * The maximum close timeout. It is one and a half times the maximum task grace period, so that a valid close timeout exists for
    * every valid grace period.
    */
   private static final Duration MAX_CLOSE_TIMEOUT = Duration.ofMinutes(90);
@@ -129,8 +129,7 @@ final class SettingsRules {
   }
 
   /**
-   * Doubles a duration. {@code multipliedBy(2)} would load {@code BigDecimal}, which slows the
-   * start; see {@link TimingChoice}.
+   * Doubles a duration. {@code multipliedBy(2)} would load {@code BigDecimal}, which slows down startup; see {@link TimingChoice}.
    */
   private static Duration twice(Duration time) {
     return time.plus(time);

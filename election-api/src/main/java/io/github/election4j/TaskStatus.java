@@ -13,9 +13,7 @@ import java.util.Optional;
  * Immutable; no component is null.
  *
  * @param failures how many runs have failed since the member started
- * @param failing whether work is not being done because of a failure. This is true while a task
- *     waits for its retry or keeps the member ineligible; for the rest of the leadership after a
- *     task without a policy has failed; and while the latest run of any {@linkplain
+ * @param failing whether work is not being done because of a failure. This is true during the delay that an {@link OnFailure} policy imposes after a failure; for the rest of the leadership after a task without such a policy has failed; and while the latest run of any {@linkplain
  *     Election#runJobIfLeader job} in this leadership has failed. All calls to {@link
  *     Election#runIfLeader} count as a single job
  * @param hanging whether a run is still in progress although its leadership and the task grace
@@ -26,7 +24,7 @@ import java.util.Optional;
 public record TaskStatus(
     long failures, boolean failing, boolean hanging, Optional<Throwable> lastFailure) {
 
-  /** No task has failed, and none hangs. */
+  /** The status in which no task has failed and no task is hanging. */
   public static final TaskStatus NONE = new TaskStatus(0, false, false, Optional.empty());
 
   /** Creates an instance; no component may be null. */

@@ -37,12 +37,11 @@ final class TimingChoice {
           Duration.ofSeconds(1));
 
   /**
-   * The default grace period for scheduled jobs. With the close timeout that is derived from it, a
-   * replica stops within the 30 s that Kubernetes allows by default.
+   * The default grace period for scheduled jobs. The close timeout is derived from this period, and is short enough for a replica to stop within the default termination grace period of Kubernetes, which is 30 s.
    */
   private static final Duration JOB_GRACE = Duration.ofSeconds(15);
 
-  /** The timing from which the values that the user has not set are scaled. */
+  /** The base timing. Each value that the user has not set is computed by scaling its base value. */
   private Timing base;
 
   private Duration baseLease;
@@ -60,7 +59,7 @@ final class TimingChoice {
 
   Optional<Duration> stretchUpTo = Optional.empty();
 
-  /** {@code isGiven} is true if the user has passed {@code base}, and false for the defaults. */
+  /** Creates an instance. {@code isGiven} is true if the user has passed {@code base}, and false if {@code base} holds the default settings. */
   TimingChoice(ElectionSettings base, boolean isGiven) {
     baseIsGiven = isGiven;
     this.base = base.timing();
@@ -89,8 +88,7 @@ final class TimingChoice {
   }
 
   /**
-   * Returns whether {@link #STEADY} applies: the user has set no timing value, and the ceiling is
-   * at least the minimum election timeout of {@code STEADY}. With a lower ceiling, the timeouts
+   * Returns whether {@link #STEADY} applies: the user has set no timing value, and {@link #ceiling()} is at least the minimum election timeout of {@code STEADY}. With a lower ceiling, the timeouts
    * start at {@link #base} instead.
    */
   private boolean isSteady() {
