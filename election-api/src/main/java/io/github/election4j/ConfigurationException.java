@@ -63,7 +63,8 @@ public final class ConfigurationException extends ElectionException {
    *
    * @param setting the name of the setting in the builder; not null
    * @param value its value as text; not null
-   * @param rule what was expected and what to do, with the names of other settings in braces; not null
+   * @param rule what was expected and what to do, with the names of other settings in braces; not
+   *     null
    * @since 0.1
    */
   public record Fault(String setting, String value, String rule) {
@@ -94,7 +95,9 @@ public final class ConfigurationException extends ElectionException {
           .replaceAll(other -> Matcher.quoteReplacement(nameOf.apply(other.group(1))));
     }
 
-    /** Describes the error in one sentence, using the names that the settings have in the builder. */
+    /**
+     * Describes the error in one sentence, using the names that the settings have in the builder.
+     */
     @Override
     public String toString() {
       return toText(UnaryOperator.identity());

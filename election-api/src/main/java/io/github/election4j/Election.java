@@ -73,7 +73,9 @@ import java.util.function.Supplier;
  * with the name of the parameter. No method returns null.
  *
  * <p><b>After {@link #close()}, or after a failure</b> ({@link Role#FAILED}), {@link #isLeader()}
- * is false, {@link #leader()} is empty, and {@link #status()} and {@link #health()} report why the member stopped. {@code close()}, {@link #eligible}, {@link Registration#close()} and the methods that run a task on the calling thread do nothing, and {@link #awaitStop()} does not wait. Every
+ * is false, {@link #leader()} is empty, and {@link #status()} and {@link #health()} report why the
+ * member stopped. {@code close()}, {@link #eligible}, {@link Registration#close()} and the methods
+ * that run a task on the calling thread do nothing, and {@link #awaitStop()} does not wait. Every
  * other method throws {@link IllegalStateException}, which includes the reason if the member has
  * failed. A call that is blocked when the member stops throws the same exception.
  *
@@ -194,18 +196,19 @@ public interface Election extends AutoCloseable {
    *   <li>The next leader logs a warning for each run that was interrupted or whose process
    *       crashed. It repeats the run only if the schedule uses {@link Schedule#atLeastOnceWithin}.
    *   <li>If a run throws, the exception is logged at ERROR and counted in {@link #tasks()}, and
-   *       the schedule continues. If the function that computes the ticks throws, that function is called again after
-   *       a delay.
+   *       the schedule continues. If the function that computes the ticks throws, that function is
+   *       called again after a delay.
    *   <li>A run is <em>stuck</em> once it has taken at least 20 s, longer than the job's period,
    *       and five times as long as the job's earlier runs. The member then logs one warning, and
    *       reports the job in {@link #health()}.
    * </ul>
    *
-   * <p>The members keep one record for each job in memory, which {@link #jobs()} returns. A run starts only after a majority of the voters has recorded its tick. Therefore, as long as a majority of
-   * the voters retains these records, a tick starts at most once, and no tick is lost without a
-   * warning. Use {@link ScheduledRun#scheduledTime()} as an idempotency key if a duplicate run
-   * would do harm even after a restart of all members. Members with a state directory also save
-   * their records, so that a finished run is remembered after such a restart.
+   * <p>The members keep one record for each job in memory, which {@link #jobs()} returns. A run
+   * starts only after a majority of the voters has recorded its tick. Therefore, as long as a
+   * majority of the voters retains these records, a tick starts at most once, and no tick is lost
+   * without a warning. Use {@link ScheduledRun#scheduledTime()} as an idempotency key if a
+   * duplicate run would do harm even after a restart of all members. Members with a state directory
+   * also save their records, so that a finished run is remembered after such a restart.
    *
    * @param name identifies the job in the log and in {@link #health()}; 1 to 256 characters, and
    *     unique among the scheduled jobs of this election. An election can have up to 10,000
@@ -416,8 +419,9 @@ public interface Election extends AutoCloseable {
   /**
    * Returns the scheduled jobs of the cluster, with their next ticks and their latest runs. This
    * method works on every member, even on a member that has no jobs itself, because the leader
-   * sends its records to all members. The records may be about a second old. A job that is no longer scheduled on any member is removed no later than one day after its next tick. Never blocks or
-   * throws, even after {@link #close()}.
+   * sends its records to all members. The records may be about a second old. A job that is no
+   * longer scheduled on any member is removed no later than one day after its next tick. Never
+   * blocks or throws, even after {@link #close()}.
    *
    * @return the jobs, sorted by name; unmodifiable
    */
@@ -426,8 +430,8 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns the status of this member's tasks, which includes whether any task has failed or is hanging.
-   * Never blocks or throws, even after {@link #close()}.
+   * Returns the status of this member's tasks, which includes whether any task has failed or is
+   * hanging. Never blocks or throws, even after {@link #close()}.
    *
    * @return the status of the tasks
    */
@@ -503,8 +507,9 @@ public interface Election extends AutoCloseable {
    * another member.
    *
    * <p>If no member can take over, or a task does not end in time, the lease is not released, and
-   * the other members elect a leader as soon as the lease has expired. This member is not a candidate in the next election. If no other member may lead, however, this member becomes the leader again, in a
-   * higher term.
+   * the other members elect a leader as soon as the lease has expired. This member is not a
+   * candidate in the next election. If no other member may lead, however, this member becomes the
+   * leader again, in a higher term.
    *
    * <p>A task may call this method, but must then end, because the hand-over waits for the task.
    * When called from a task, this method does not wait for the next leader. It returns as soon as
@@ -588,8 +593,9 @@ public interface Election extends AutoCloseable {
    *
    * <p>{@link ElectionEvent.MembersConfirmed} reports each confirmed step. A timeout, an interrupt
    * or the loss of leadership ends the call early, but does not undo any step. The exception's
-   * message and {@link #status()} report which configuration is in effect. The leader keeps working on the change until a different change is requested. You can repeat the same call on whichever member
-   * is then the leader.
+   * message and {@link #status()} report which configuration is in effect. The leader keeps working
+   * on the change until a different change is requested. You can repeat the same call on whichever
+   * member is then the leader.
    *
    * @param members the complete new list of members, in any order, including this member if it is
    *     to stay
@@ -632,8 +638,9 @@ public interface Election extends AutoCloseable {
    * nothing and calls the supplier again. This method does not block.
    *
    * <p>If several groups of a process synchronize their members at the same address, at most eight
-   * groups change at a time. If none of the supplied members of such a group has a priority above the default, {@link Member#rankedFor} assigns the priorities when the group's members change. A witness
-   * remains a witness, and a priority higher than the number of members is kept.
+   * groups change at a time. If none of the supplied members of such a group has a priority above
+   * the default, {@link Member#rankedFor} assigns the priorities when the group's members change. A
+   * witness remains a witness, and a priority higher than the number of members is kept.
    *
    * @param members supplies the members; called on a virtual thread with the caller's context class
    *     loader and inheritable thread locals, and may block
@@ -684,13 +691,15 @@ public interface Election extends AutoCloseable {
 
   /**
    * Begins to close this member, and returns without waiting. Call {@code close()} to wait until
-   * the member has stopped. An implementation may do nothing here, and do all the work in {@code close()}.
+   * the member has stopped. An implementation may do nothing here, and do all the work in {@code
+   * close()}.
    */
   default void beginClose() {}
 
   /**
-   * Returns the groups whose state is stored in a state directory, whether or not their elections are open.
-   * Blocks for disk I/O. A group that is not in the result has no stored state, so it starts from scratch.
+   * Returns the groups whose state is stored in a state directory, whether or not their elections
+   * are open. Blocks for disk I/O. A group that is not in the result has no stored state, so it
+   * starts from scratch.
    *
    * @param stateDirectory as given to {@link ElectionBuilder#stateDirectory}
    * @return the groups, sorted; empty if the directory holds no state; unmodifiable

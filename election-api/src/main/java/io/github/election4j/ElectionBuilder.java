@@ -92,9 +92,9 @@ public final class ElectionBuilder {
    * running for at least the staleness. The same condition applies after most voters have crashed
    * at the same time.
    *
-   * <p>On Kubernetes, prefer a list of pods. The staleness of such a list is zero, so the first leader is elected
-   * within seconds. A list of pods requires the artifact {@code election-kubernetes}, and a Role
-   * that permits listing the pods of the namespace.
+   * <p>On Kubernetes, prefer a list of pods. The staleness of such a list is zero, so the first
+   * leader is elected within seconds. A list of pods requires the artifact {@code
+   * election-kubernetes}, and a Role that permits listing the pods of the namespace.
    *
    * <p>{@link #start()} rejects the following replica lists, which cannot be correct:
    *
@@ -128,7 +128,8 @@ public final class ElectionBuilder {
    * @param addresses returns the addresses of all running replicas, spelled the same on every
    *     replica. The supplier is called about once a second on a virtual thread while this member
    *     is the leader or knows no leader, and once by {@link #start()} unless {@link
-   *     #replicaAddress} is set. It may block. If the supplier throws or returns an empty collection, the call has no effect
+   *     #replicaAddress} is set. It may block. If the supplier throws or returns an empty
+   *     collection, the call has no effect
    * @return this builder
    */
   public ElectionBuilder replicas(Supplier<? extends Collection<String>> addresses) {
@@ -212,7 +213,8 @@ public final class ElectionBuilder {
    * Closing the member includes the hand-over. On Windows, Ctrl-C runs shutdown hooks, but {@code
    * taskkill /f} and {@link Process#destroy} do not.
    *
-   * @param enabled true to install the hook; by default false, so the program must close the member itself
+   * @param enabled true to install the hook; by default false, so the program must close the member
+   *     itself
    * @return this builder
    */
   public ElectionBuilder handOverOnShutdown(boolean enabled) {
@@ -308,7 +310,8 @@ public final class ElectionBuilder {
   /**
    * Sets the address of this replica. By default, the replica uses the first address in the replica
    * list that belongs to this machine and is free. If a DNS name does not list this machine yet,
-   * the replica uses the address of the machine's host name. As long as the replica does not belong to a cluster, it switches to another address if the replica list omits its current address and
+   * the replica uses the address of the machine's host name. As long as the replica does not belong
+   * to a cluster, it switches to another address if the replica list omits its current address and
    * contains another address of this machine. Its {@linkplain ElectionStatus#memberId id} then
    * changes, but its tasks and listeners remain registered.
    *
@@ -390,11 +393,14 @@ public final class ElectionBuilder {
    * String)}. A member that already has a stored record of a cluster does not call the supplier.
    *
    * <p>All members must use the same count, and their suppliers must eventually return the same
-   * members. No member becomes the leader until all initial members have the same list, and every other member in the supplier's result has confirmed that it does not belong to a cluster. If any of
-   * them already belongs to a cluster, this member waits to be added to that cluster.
+   * members. No member becomes the leader until all initial members have the same list, and every
+   * other member in the supplier's result has confirmed that it does not belong to a cluster. If
+   * any of them already belongs to a cluster, this member waits to be added to that cluster.
    *
    * <p>An initial member has the priority that the supplier assigns to it, unless the member sets a
-   * {@link #priority} other than the default. If the supplier does not assign priorities and several groups discover their members at the same address, {@link Member#rankedFor} assigns the priorities in each group.
+   * {@link #priority} other than the default. If the supplier does not assign priorities and
+   * several groups discover their members at the same address, {@link Member#rankedFor} assigns the
+   * priorities in each group.
    *
    * @param count the number of initial members; at least 2
    * @param supplier supplies the members, for example {@link MemberSuppliers#hosts}. It is called
@@ -443,7 +449,8 @@ public final class ElectionBuilder {
 
   /**
    * Sets the minimum number of voters that are needed to elect or keep a leader. This setting
-   * protects a cluster whose membership changes: a cluster that has shrunk below the minimum does not elect a leader.
+   * protects a cluster whose membership changes: a cluster that has shrunk below the minimum does
+   * not elect a leader.
    *
    * @param voters 1 to the number of voters; default 1; a majority of the voters is needed in any
    *     case
@@ -455,10 +462,11 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets whether a new cluster derives its first term from the wall clock, in hundredths of a second
-   * since 1970, instead of starting at 1. A cluster that is re-created then issues higher fencing
-   * tokens than its predecessor. Such terms need 64 bits. Enable this setting on all initial
-   * members or on none. It has no effect on an existing cluster. Replicas always derive the first term from the clock.
+   * Sets whether a new cluster derives its first term from the wall clock, in hundredths of a
+   * second since 1970, instead of starting at 1. A cluster that is re-created then issues higher
+   * fencing tokens than its predecessor. Such terms need 64 bits. Enable this setting on all
+   * initial members or on none. It has no effect on an existing cluster. Replicas always derive the
+   * first term from the clock.
    *
    * @param enabled whether to derive the first term from the clock; default false
    * @return this builder
@@ -632,9 +640,10 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets whether a refused connection to a member proves that the member's process has terminated. If so, the next
-   * leader does not wait for the old lease to expire. {@link ElectionSettings.Lease} lists the
-   * conditions for enabling this setting, and the consequences if they are not met.
+   * Sets whether a refused connection to a member proves that the member's process has terminated.
+   * If so, the next leader does not wait for the old lease to expire. {@link
+   * ElectionSettings.Lease} lists the conditions for enabling this setting, and the consequences if
+   * they are not met.
    *
    * <p>Do not enable this setting if any member runs on Windows. It has no effect between Windows
    * machines whose firewall drops connection attempts, and without such a firewall a live process
@@ -777,7 +786,8 @@ public final class ElectionBuilder {
 
   /**
    * Removes the placeholder id and member that {@code builderFrom()} sets if no property identifies
-   * the member. A program can then read its settings from properties, and pass the replica list by calling {@code replicas()}.
+   * the member. A program can then read its settings from properties, and pass the replica list by
+   * calling {@code replicas()}.
    */
   private void dropSubstitute() {
     if (!replicas.isGiven() && properties.filter(GivenProperties::namesNobody).isPresent()) {
@@ -827,8 +837,8 @@ public final class ElectionBuilder {
   }
 
   /**
-   * The validated settings. For a replica, {@code plan} contains the first address that the replica will
-   * try to bind.
+   * The validated settings. For a replica, {@code plan} contains the first address that the replica
+   * will try to bind.
    */
   private record Described(ElectionPlan plan, Optional<ReplicaChoice.Checked> replica) {}
 

@@ -23,7 +23,8 @@ import java.util.Map;
  * <p>No components will be added to these records. Further counters are in {@link NamedCounters}.
  *
  * @param elections the elections in which this member was a candidate or was asked for its vote
- * @param leaderships how often this member gained and lost the leadership, and the time without a known leader
+ * @param leaderships how often this member gained and lost the leadership, and the time without a
+ *     known leader
  * @param heartbeats heartbeats that this member sent as the leader
  * @param messages refused messages, and the counters of the transport
  * @param writes writes to the vote store, each with an fsync
@@ -211,13 +212,16 @@ public record ElectionCounters(
   public record Heartbeats(long sent, long answered, long late, long failed) {}
 
   /**
-   * Counts refused messages and indications that a peer has crashed, and includes the counters of the transport.
+   * Counts refused messages and indications that a peer has crashed, and includes the counters of
+   * the transport.
    *
-   * @param refusedRequests requests that were refused because a correct member would not send them. They may come from a duplicated process, a member with a wiped disk, or an attacker
-   * @param refusedReplies replies that were refused because a correct member would not send them, with the reason {@link
-   *     Refusal#OTHER_SPEAKER}, {@link Refusal#OTHER_FOUNDERS}, {@link Refusal#OTHER_DISK}, {@link
-   *     Refusal#EARLIER_START} or {@link Refusal#IMPLAUSIBLE}
-   * @param evidence the indications, reported by the transport, that a peer's process has terminated
+   * @param refusedRequests requests that were refused because a correct member would not send them.
+   *     They may come from a duplicated process, a member with a wiped disk, or an attacker
+   * @param refusedReplies replies that were refused because a correct member would not send them,
+   *     with the reason {@link Refusal#OTHER_SPEAKER}, {@link Refusal#OTHER_FOUNDERS}, {@link
+   *     Refusal#OTHER_DISK}, {@link Refusal#EARLIER_START} or {@link Refusal#IMPLAUSIBLE}
+   * @param evidence the indications, reported by the transport, that a peer's process has
+   *     terminated
    * @param transport the counters of the transport, by their documented names, in display order:
    *     for example accepted connections, and refused connections by reason
    * @since 0.1
@@ -250,12 +254,18 @@ public record ElectionCounters(
     /** The configuration does not contain the sender. */
     NO_MEMBER,
     /**
-     * The sender's state directory is not the directory that the cluster has recorded for that member, for example because the disk was wiped.
+     * The sender's state directory is not the directory that the cluster has recorded for that
+     * member, for example because the disk was wiped.
      */
     OTHER_DISK,
-    /** The message comes from an old process: a newer process with the same member id is already known. */
+    /**
+     * The message comes from an old process: a newer process with the same member id is already
+     * known.
+     */
     EARLIER_START,
-    /** The sender is a second process: an older process with the same member id is still running. */
+    /**
+     * The sender is a second process: an older process with the same member id is still running.
+     */
     SECOND_PROCESS,
     /** The sender has a different list of initial members. */
     OTHER_FOUNDERS,

@@ -14,7 +14,8 @@ import static java.util.Objects.requireNonNull;
  * live never recovers by itself and must be restarted. Never restart a member merely because there
  * is no leader: a restart does not help, and may delay the election.
  *
- * <p>A member is <b>ready</b> if it is the active leader or knows a leader. A voter is not ready if the cluster ignores its vote, as it does after the voter has lost its state directory.
+ * <p>A member is <b>ready</b> if it is the active leader or knows a leader. A voter is not ready if
+ * the cluster ignores its vote, as it does after the voter has lost its state directory.
  *
  * <table>
  * <caption>The conditions of a member</caption>
@@ -78,7 +79,8 @@ public record ElectionHealth(Condition condition, String detail) {
   }
 
   /**
-   * Returns whether the member is the active leader, or knows a leader. A voter is not ready if the cluster ignores its vote, as it does after the voter has lost its state directory.
+   * Returns whether the member is the active leader, or knows a leader. A voter is not ready if the
+   * cluster ignores its vote, as it does after the voter has lost its state directory.
    *
    * @return true if the condition is {@link Condition#WELL}
    */
@@ -94,11 +96,16 @@ public record ElectionHealth(Condition condition, String detail) {
   public enum Condition {
     /** The member has not been started. */
     NOT_STARTED,
-    /** The member does not belong to a cluster yet, or has lost its stored vote and must join again. */
+    /**
+     * The member does not belong to a cluster yet, or has lost its stored vote and must join again.
+     */
     JOINING,
     /** No leader is known to the member. */
     NO_LEADER,
-    /** Other members report a leader, but this member does not receive any messages from that leader. */
+    /**
+     * Other members report a leader, but this member does not receive any messages from that
+     * leader.
+     */
     LEADER_UNHEARD,
     /** The elected leader is not active yet, or is handing over. */
     LEADER_NOT_ACTIVE,

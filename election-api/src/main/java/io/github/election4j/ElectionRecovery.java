@@ -36,7 +36,8 @@ import java.util.Set;
 public final class ElectionRecovery {
 
   /**
-   * The highest valid value of the {@code era} argument of {@link #replaceMembersInEra}. An era is a range of 2^40 terms, and each recovery moves the cluster to a new era.
+   * The highest valid value of the {@code era} argument of {@link #replaceMembersInEra}. An era is
+   * a range of 2^40 terms, and each recovery moves the cluster to a new era.
    */
   public static final int LAST_ERA = (1 << 22) - 1;
 
@@ -53,8 +54,8 @@ public final class ElectionRecovery {
    * @return the recovered state
    * @throws ConfigurationException if the members violate a rule; the exception lists all errors,
    *     and nothing was changed
-   * @throws ElectionException if the directory is in use, does not contain a vote record, or cannot be read or
-   *     written; the message says what to do
+   * @throws ElectionException if the directory is in use, does not contain a vote record, or cannot
+   *     be read or written; the message says what to do
    */
   public static io.github.election4j.Recovered replaceMembers(
       Path stateDirectory, List<Member> members, Duration longestLease) {
@@ -62,23 +63,24 @@ public final class ElectionRecovery {
   }
 
   /**
-   * Replaces the members in a state directory whose vote record is incorrect, because the record's term, lease
-   * duration or members never existed in the cluster. Only the identity of the directory's owner is
-   * read from the record, so you must supply everything else. Blocks for disk I/O.
+   * Replaces the members in a state directory whose vote record is incorrect, because the record's
+   * term, lease duration or members never existed in the cluster. Only the identity of the
+   * directory's owner is read from the record, so you must supply everything else. Blocks for disk
+   * I/O.
    *
    * @param stateDirectory the state directory of a member that is not running; not null
    * @param members the new members; the owner of the directory must be one of them; not null
    * @param longestLease the longest {@code lease} or {@code stretchUpTo} setting of any member of
    *     the lost cluster; zero or positive; not null
-   * @param era the era of the recovered cluster, 1 to {@link #LAST_ERA}. An era is a range of 2^40 terms; a cluster
-   *     starts in era 0, and each recovery starts the next era. Choose an era in which the lost
-   *     cluster never had a leader; otherwise an old fencing token may be higher than the new
-   *     tokens. Use the same era on all surviving members
+   * @param era the era of the recovered cluster, 1 to {@link #LAST_ERA}. An era is a range of 2^40
+   *     terms; a cluster starts in era 0, and each recovery starts the next era. Choose an era in
+   *     which the lost cluster never had a leader; otherwise an old fencing token may be higher
+   *     than the new tokens. Use the same era on all surviving members
    * @return the recovered state
    * @throws ConfigurationException if the members or the era violate a rule; the exception lists
    *     all errors, and nothing was changed
-   * @throws ElectionException if the directory is in use, does not contain a vote record, or cannot be read or
-   *     written; the message says what to do
+   * @throws ElectionException if the directory is in use, does not contain a vote record, or cannot
+   *     be read or written; the message says what to do
    */
   public static io.github.election4j.Recovered replaceMembersInEra(
       Path stateDirectory, List<Member> members, Duration longestLease, int era) {
@@ -93,8 +95,8 @@ public final class ElectionRecovery {
    * other member could lead. Blocks for disk I/O.
    *
    * @param stateDirectory the state directory of members that are not running; not null
-   * @param groups the groups that have lost their majority; empty for all groups in the directory; not
-   *     null
+   * @param groups the groups that have lost their majority; empty for all groups in the directory;
+   *     not null
    * @param members as in {@link #replaceMembers(Path, List, Duration)}
    * @param longestLease as in {@link #replaceMembers(Path, List, Duration)}
    * @param era as in {@link #replaceMembersInEra}; empty to start the next era of each group

@@ -33,8 +33,9 @@ public record ElectionSettings(
     String group, Timing timing, Lease lease, int minimumQuorum, HandOver handOver) {
 
   /**
-   * The default settings, with the fixed timeouts of {@link Timing#LOCAL}. They match the defaults of a builder except for the timing: a builder on which no timing is set uses a lease duration of 1 s, which is
-   * {@linkplain ElectionBuilder#stretchUpTo(Duration) lengthened} after delays.
+   * The default settings, with the fixed timeouts of {@link Timing#LOCAL}. They match the defaults
+   * of a builder except for the timing: a builder on which no timing is set uses a lease duration
+   * of 1 s, which is {@linkplain ElectionBuilder#stretchUpTo(Duration) lengthened} after delays.
    */
   public static final ElectionSettings DEFAULTS =
       new ElectionSettings(
@@ -121,10 +122,11 @@ public record ElectionSettings(
    * The settings of the lease that makes leadership exclusive. A leader holds the lease while a
    * quorum is committed not to help any other member become active.
    *
-   * <p>By enabling {@code refusedMeansDead}, you assert that a refused connection to a member proves that the member's process has terminated. The next leader then does not wait for the old lease to expire: the next
-   * leader is active a few milliseconds after a {@code kill -9}, and leadership is still exclusive.
-   * The library cannot verify this assertion. Enable the setting only if all of the following
-   * conditions hold for every member:
+   * <p>By enabling {@code refusedMeansDead}, you assert that a refused connection to a member
+   * proves that the member's process has terminated. The next leader then does not wait for the old
+   * lease to expire: the next leader is active a few milliseconds after a {@code kill -9}, and
+   * leadership is still exclusive. The library cannot verify this assertion. Enable the setting
+   * only if all of the following conditions hold for every member:
    *
    * <ul>
    *   <li>The address belongs to the member's own host. No proxy, load balancer, port mapping, NAT
@@ -155,7 +157,8 @@ public record ElectionSettings(
    *     0, less than 0.5; with the drift {@code d}, the length of the lease is {@code promise * (1
    *     - d) / (1 + d)}
    * @param activation when an elected member becomes active
-   * @param refusedMeansDead whether a refused connection to a member proves that the member's process has terminated
+   * @param refusedMeansDead whether a refused connection to a member proves that the member's
+   *     process has terminated
    * @since 0.1
    */
   public record Lease(
@@ -179,7 +182,8 @@ public record ElectionSettings(
     }
 
     /**
-     * Returns the length of the lease, measured from the moment at which the leader sent the latest heartbeat that a quorum has acknowledged.
+     * Returns the length of the lease, measured from the moment at which the leader sent the latest
+     * heartbeat that a quorum has acknowledged.
      *
      * @return {@code promise * (1 - d) / (1 + d)}
      */
@@ -223,7 +227,10 @@ public record ElectionSettings(
     LOOPBACK,
     /** No caller may send admin commands. */
     NONE,
-    /** Callers with an operator's certificate may send admin commands; a member's certificate is not sufficient. */
+    /**
+     * Callers with an operator's certificate may send admin commands; a member's certificate is not
+     * sufficient.
+     */
     TLS
   }
 

@@ -51,7 +51,10 @@ final class Faults {
     return value.compareTo(least) >= 0 && value.compareTo(LONGEST) <= 0;
   }
 
-  /** Adds an error if the path is blank, because the JDK would resolve a blank path to the working directory. */
+  /**
+   * Adds an error if the path is blank, because the JDK would resolve a blank path to the working
+   * directory.
+   */
   void requireNamed(String setting, Path directory) {
     if (directory.toString().isBlank()) {
       add(

@@ -88,7 +88,10 @@ final class FounderRules {
     }
   }
 
-  /** Validates the settings of a member that discovers the other initial members. Its list of members must contain only that member. */
+  /**
+   * Validates the settings of a member that discovers the other initial members. Its list of
+   * members must contain only that member.
+   */
   void checkExpecting(String ownId, List<Member> named, int count, int minimumQuorum) {
     // Accept priority 0 (a witness, which never leads), because a discovered member can lead.
     checkFounders(
@@ -110,7 +113,10 @@ final class FounderRules {
     }
   }
 
-  /** Validates the settings of a member that joins a running cluster. No other members may be configured. */
+  /**
+   * Validates the settings of a member that joins a running cluster. No other members may be
+   * configured.
+   */
   void checkJoining(Member self, boolean knowsOthers) {
     faults.addAll(MembershipRules.faults(self, this::addressFault));
     if (knowsOthers) {

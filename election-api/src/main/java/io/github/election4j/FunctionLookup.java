@@ -16,12 +16,15 @@ import java.util.function.IntFunction;
 
 /**
  * Looks up properties in a source that cannot list its keys, by trying each usual spelling of a
- * key. The first spelling that has a value is used. Later spellings are not tried, because a framework has already applied its own precedence rules, and another spelling might return a value that the user has overridden.
+ * key. The first spelling that has a value is used. Later spellings are not tried, because a
+ * framework has already applied its own precedence rules, and another spelling might return a value
+ * that the user has overridden.
  */
 record FunctionLookup(Function<String, String> source) implements PropertyLookup {
 
   /**
-   * The search for list elements stops after this many consecutive missing indexes. Elements after a shorter gap are still found, so that the gap can be reported as an error.
+   * The search for list elements stops after this many consecutive missing indexes. Elements after
+   * a shorter gap are still found, so that the gap can be reported as an error.
    */
   private static final int MAX_GAP = 16;
 
@@ -52,7 +55,9 @@ record FunctionLookup(Function<String, String> source) implements PropertyLookup
   }
 
   /**
-   * Collects the indexed elements of a list. While only one element has been found, the search continues beyond {@link #MAX_GAP}, because a member list that was truncated to one entry would make this member the leader of a separate cluster.
+   * Collects the indexed elements of a list. While only one element has been found, the search
+   * continues beyond {@link #MAX_GAP}, because a member list that was truncated to one entry would
+   * make this member the leader of a separate cluster.
    */
   private Optional<Elements> elements(String key, IntFunction<String> keyOfIndex) {
     Map<Integer, String> elements = new TreeMap<>();

@@ -20,21 +20,27 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Computes the ticks (due times) of a schedule that was created by {@link Schedule#of}. When the zone's offset changes, as for daylight saving
- * time, cron parsers skip ticks, repeat ticks or even return earlier times. Near such a change, if the schedule's function depends only on the local time, this class therefore calls the function with a fixed offset instead of the zone, and converts the results to the zone.
+ * Computes the ticks (due times) of a schedule that was created by {@link Schedule#of}. When the
+ * zone's offset changes, as for daylight saving time, cron parsers skip ticks, repeat ticks or even
+ * return earlier times. Near such a change, if the schedule's function depends only on the local
+ * time, this class therefore calls the function with a fixed offset instead of the zone, and
+ * converts the results to the zone.
  */
 final class FunctionTicks {
   /** The largest amount by which a change of a zone's offset has ever moved the clocks. */
   private static final Duration MAX_SHIFT = Duration.ofDays(1);
 
   /**
-   * The offset with which {@link #dependsOnLocalTime} probes a function. It is not a multiple of any usual period, so a function that computes with instants returns different local times for this offset and for UTC.
+   * The offset with which {@link #dependsOnLocalTime} probes a function. It is not a multiple of
+   * any usual period, so a function that computes with instants returns different local times for
+   * this offset and for UTC.
    */
   private static final ZoneOffset ODD_OFFSET = ZoneOffset.ofTotalSeconds(433);
 
   /**
    * A tick beyond this horizon is returned without examining each offset change before the tick. A
-   * function may return {@code LocalDateTime.MAX} to mean "never", which is two billion offset changes ahead.
+   * function may return {@code LocalDateTime.MAX} to mean "never", which is two billion offset
+   * changes ahead.
    */
   private static final Duration HORIZON = Duration.ofDays(36_525);
 
@@ -152,8 +158,9 @@ final class FunctionTicks {
   }
 
   /**
-   * Returns whether {@code tick} has the same local time as an earlier tick because the clocks were set back, and no further tick follows within the amount by which they were set back. Used for functions for which {@link
-   * #dependsOnLocalTime} is false.
+   * Returns whether {@code tick} has the same local time as an earlier tick because the clocks were
+   * set back, and no further tick follows within the amount by which they were set back. Used for
+   * functions for which {@link #dependsOnLocalTime} is false.
    */
   private boolean isRepeatedTime(ZonedDateTime tick) {
     ZonedDateTime first = tick.withEarlierOffsetAtOverlap();

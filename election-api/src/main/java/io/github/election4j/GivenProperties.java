@@ -35,7 +35,8 @@ import java.util.stream.Stream;
 final class GivenProperties implements PropertySource {
 
   /**
-   * Names of builder settings and command-line options that are not valid as property keys. Each name is paired with the advice that its error message gives.
+   * Names of builder settings and command-line options that are not valid as property keys. Each
+   * name is paired with the advice that its error message gives.
    */
   private static final List<Map.Entry<String, String>> NO_KEYS =
       List.of(
@@ -124,7 +125,8 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * Removes the error about the missing id. Called when the program makes the member a replica by calling {@code replicas()} on the builder.
+   * Removes the error about the missing id. Called when the program makes the member a replica by
+   * calling {@code replicas()} on the builder.
    */
   void requireNoId() {
     faults.removeIf(fault -> fault.setting().equals("id"));
@@ -135,11 +137,12 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * Returns the errors in the properties, followed by the builder's errors. In the builder's errors, each setting name is replaced by the corresponding property key. Call this method after {@link #applyTo}, because a
-   * transport may have keys of its own.
+   * Returns the errors in the properties, followed by the builder's errors. In the builder's
+   * errors, each setting name is replaced by the corresponding property key. Call this method after
+   * {@link #applyTo}, because a transport may have keys of its own.
    *
-   * @param hasStorage whether the builder already has a storage for the vote or configures a replica, which makes the
-   *     key {@code state} optional
+   * @param hasStorage whether the builder already has a storage for the vote or configures a
+   *     replica, which makes the key {@code state} optional
    */
   List<Fault> faultsWith(List<Fault> ofBuilder, boolean hasStorage) {
     List<Fault> all = new ArrayList<>(unknownKeys());
@@ -193,7 +196,8 @@ final class GivenProperties implements PropertySource {
 
   /**
    * Returns the name of a key for error messages. The name is {@code members} if the user wrote the
-   * plural, because frameworks map the environment variable {@code ELECTION_MEMBERS} to the key {@code members}.
+   * plural, because frameworks map the environment variable {@code ELECTION_MEMBERS} to the key
+   * {@code members}.
    */
   @Override
   public String name(String key) {
@@ -237,8 +241,8 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * Returns the non-blank values of a key and of its aliases. {@code setting} is empty for a
-   * key of a custom transport.
+   * Returns the non-blank values of a key and of its aliases. {@code setting} is empty for a key of
+   * a custom transport.
    */
   private List<Found> find(String key, Optional<Setting> setting) {
 

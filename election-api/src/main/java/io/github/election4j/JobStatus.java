@@ -10,7 +10,8 @@ import java.util.Optional;
 
 /**
  * The status of one {@linkplain Election#schedule scheduled job} as recorded on this member,
- * regardless of which member has run the job: see {@link Election#jobs()}. Immutable. All times come from the wall clock of the member that ran the job.
+ * regardless of which member has run the job: see {@link Election#jobs()}. Immutable. All times
+ * come from the wall clock of the member that ran the job.
  *
  * @since 0.1
  */
@@ -35,7 +36,8 @@ public interface JobStatus {
    * while there is no leader or while the previous run continues. During this member's {@linkplain
    * Schedule#withInitialDelay initial delay}, the time is no earlier than the end of that delay.
    *
-   * @return the time; empty if the schedule has no further due time, or if the schedule has a fixed delay that has not begun yet
+   * @return the time; empty if the schedule has no further due time, or if the schedule has a fixed
+   *     delay that has not begun yet
    */
   Optional<Instant> nextTick();
 
@@ -47,8 +49,8 @@ public interface JobStatus {
   Optional<Run> latestRun();
 
   /**
-   * Returns the run that is in progress. After a leader has crashed, this method still returns that leader's
-   * run until the next leader is elected.
+   * Returns the run that is in progress. After a leader has crashed, this method still returns that
+   * leader's run until the next leader is elected.
    *
    * @return the latest run, unless it has ended
    */
@@ -117,18 +119,19 @@ public interface JobStatus {
    * @since 0.1
    */
   enum Outcome {
-    /**
-     * The job returned normally, and was not interrupted by the end of the leadership.
-     */
+    /** The job returned normally, and was not interrupted by the end of the leadership. */
     SUCCEEDED,
     /** The job threw an exception. */
     FAILED,
     /**
-     * The job was interrupted, or the leader's lease ended before the job returned. With {@link Schedule#atLeastOnceWithin}, a run that stopped early because of a hand-over has this outcome too.
+     * The job was interrupted, or the leader's lease ended before the job returned. With {@link
+     * Schedule#atLeastOnceWithin}, a run that stopped early because of a hand-over has this outcome
+     * too.
      */
     INTERRUPTED,
     /**
-     * The leader did not report the end of the run, usually because the leader crashed or was partitioned from the other members.
+     * The leader did not report the end of the run, usually because the leader crashed or was
+     * partitioned from the other members.
      */
     UNKNOWN
   }

@@ -23,8 +23,9 @@ public interface Leadership {
    *
    * <p>Persistent members continue from their stored term after a restart. {@linkplain
    * ElectionBuilder#replicas(String) Replicas} that form a new cluster derive the first term
-   * {@linkplain ElectionBuilder#firstTermFromClock from the wall clock}, so their terms keep increasing unless the clock yields a value below the earlier terms. Other members that do not store their
-   * votes can repeat a term.
+   * {@linkplain ElectionBuilder#firstTermFromClock from the wall clock}, so their terms keep
+   * increasing unless the clock yields a value below the earlier terms. Other members that do not
+   * store their votes can repeat a term.
    *
    * @return the term, at least 1
    */

@@ -26,7 +26,8 @@ public interface LeadershipTask {
    * <p>Use {@code platformThreads()} for CPU-bound tasks. If there are as many CPU-bound tasks as
    * processors, they can starve all virtual threads of this process, including listeners and other
    * tasks. The lease does not depend on virtual threads. With a blocking transport, however,
-   * heartbeats are initially sent on virtual threads, so such tasks delay them until platform threads take over.
+   * heartbeats are initially sent on virtual threads, so such tasks delay them until platform
+   * threads take over.
    *
    * @param leadership the leadership; never null
    * @throws Exception if the task fails. The exception is logged at ERROR, counted in {@link

@@ -31,7 +31,9 @@ final class MapLookup implements PropertyLookup {
   private static final Pattern INDEX = Pattern.compile("(?:\\[(\\d{1,9})]|[._](\\d{1,9})_{0,2})$");
 
   /**
-   * Matches the environment variables that Kubernetes and Docker set for a service whose name begins with the key prefix, such as {@code ELECTION_SERVICE_HOST}. The pattern accepts any separator, because frameworks replace the underscores.
+   * Matches the environment variables that Kubernetes and Docker set for a service whose name
+   * begins with the key prefix, such as {@code ELECTION_SERVICE_HOST}. The pattern accepts any
+   * separator, because frameworks replace the underscores.
    */
   private static final Pattern OF_A_SERVICE =
       Pattern.compile(
@@ -40,11 +42,16 @@ final class MapLookup implements PropertyLookup {
   private static final Pattern SERVICE_URL = Pattern.compile("(?:tcp|udp|sctp)://.*");
 
   /**
-   * The normalized names of {@code ELECTION_TERM} and {@code ELECTION_JAVA_OPTIONS}, which the {@code election} command sets or reads. They are skipped, because a program can inherit these environment variables from the command.
+   * The normalized names of {@code ELECTION_TERM} and {@code ELECTION_JAVA_OPTIONS}, which the
+   * {@code election} command sets or reads. They are skipped, because a program can inherit these
+   * environment variables from the command.
    */
   private static final Set<String> OF_THE_COMMAND = Set.of("term", "javaoptions");
 
-  /** A UTF-8 byte-order mark decoded as Latin-1, which is how {@code Properties.load()} reads it from a stream. */
+  /**
+   * A UTF-8 byte-order mark decoded as Latin-1, which is how {@code Properties.load()} reads it
+   * from a stream.
+   */
   private static final String MARK_IN_LATIN_1 = "\u00ef\u00bb\u00bf";
 
   /** One property. {@code name} is {@code key} without the prefix and the index. */

@@ -93,7 +93,8 @@ public record Member(String id, String address, int priority, boolean voter) {
    * groups, each member leads about the same number of groups, and the groups of a failed member
    * are spread over all other members. With few groups the distribution is uneven, for example 6, 5
    * and 1 of twelve groups; use {@link #rankedEvenly} for an even distribution. Also set {@link
-   * ElectionBuilder#yieldAfter}, or else a member that starts after the others does not lead any group.
+   * ElectionBuilder#yieldAfter}, or else a member that starts after the others does not lead any
+   * group.
    *
    * <pre>{@code
    * for (String shard : shards) {
@@ -127,7 +128,10 @@ public record Member(String id, String address, int priority, boolean voter) {
 
   /**
    * Assigns priorities to the members for a known list of groups, so that each member is the
-   * preferred leader of the same number of groups, with a difference of at most one. The second-highest priorities are balanced in the same way, both overall and among the groups that have the same preferred leader, so the groups of a failed member are split evenly among the other members.
+   * preferred leader of the same number of groups, with a difference of at most one. The
+   * second-highest priorities are balanced in the same way, both overall and among the groups that
+   * have the same preferred leader, so the groups of a failed member are split evenly among the
+   * other members.
    *
    * <p>The result does not depend on the order of the groups or the members. Unlike the result of
    * {@link #rankedFor}, it depends on the whole list of groups, so a change to the list may change
@@ -155,7 +159,9 @@ public record Member(String id, String address, int priority, boolean voter) {
 
   /**
    * Appends the next preferred member to the list of each group in {@code ranked}, and then
-   * recurses for the remaining candidates. Among the candidates that have not reached their share of groups yet, each group is assigned the candidate that {@link #rankedFor} ranks highest. Few groups therefore change their leader when a member or a group is added.
+   * recurses for the remaining candidates. Among the candidates that have not reached their share
+   * of groups yet, each group is assigned the candidate that {@link #rankedFor} ranks highest. Few
+   * groups therefore change their leader when a member or a group is added.
    */
   private static void distribute(
       List<String> groups, List<Member> candidates, Map<String, List<Member>> ranked) {

@@ -78,7 +78,9 @@ public final class MemberSuppliers {
    * list for such pods, because {@link Election#syncMembers} removes a skipped member.
    *
    * <p>Each call of the supplier resolves the names again, as with {@link #dns}, and blocks during
-   * the lookups. The supplier throws an {@link UncheckedIOException} if all addresses are skipped, or if no id is found for an address that either has no reverse DNS name or has a name in this service that does not resolve back to the address.
+   * the lookups. The supplier throws an {@link UncheckedIOException} if all addresses are skipped,
+   * or if no id is found for an address that either has no reverse DNS name or has a name in this
+   * service that does not resolve back to the address.
    *
    * @param host the name; not null
    * @param port the port of all members, 1 to 65535

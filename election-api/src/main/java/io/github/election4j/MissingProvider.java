@@ -48,7 +48,10 @@ record MissingProvider(String artifact, String module, String type) {
     return Optional.ofNullable(TRANSPORTS.get(name));
   }
 
-  /** Returns the socket transport, which the error message recommends if the user has not configured a transport name. */
+  /**
+   * Returns the socket transport, which the error message recommends if the user has not configured
+   * a transport name.
+   */
   static MissingProvider anyTransport() {
     return SOCKET;
   }

@@ -123,8 +123,9 @@ public final class NamedCounters {
 
   /**
    * Returns the counters under the names used by {@code election status --json}, such as {@code
-   * heartbeats-sent} and {@code elections-lost-timed-out}. A counter that is broken down by kind has entries only for the kinds that have occurred. The map also omits a counter of the transport if the value is negative, or if the name
-   * is invalid or already in use.
+   * heartbeats-sent} and {@code elections-lost-timed-out}. A counter that is broken down by kind
+   * has entries only for the kinds that have occurred. The map also omits a counter of the
+   * transport if the value is negative, or if the name is invalid or already in use.
    *
    * @return an unmodifiable map in display order; a value whose name ends in {@code -micros} is a
    *     duration

@@ -34,7 +34,8 @@ public final class NotLeaderException extends ElectionException {
   /**
    * Returns the leader, if it is known.
    *
-   * @return the leader that this member knows; empty if no leader is known, and after deserialization
+   * @return the leader that this member knows; empty if no leader is known, and after
+   *     deserialization
    */
   public Optional<Leader> leader() {
     // A transient field is null after deserialization.

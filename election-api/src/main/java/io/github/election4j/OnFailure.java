@@ -51,7 +51,8 @@ public final class OnFailure {
 
   /**
    * Returns a policy under which the member keeps leading, and runs the task again after the delay.
-   * This policy suits failures that affect all members, such as a database that is down. If the member becomes the leader again in a new term, the task starts immediately.
+   * This policy suits failures that affect all members, such as a database that is down. If the
+   * member becomes the leader again in a new term, the task starts immediately.
    *
    * @param first the delay after the first failure
    * @param max the longest delay
@@ -90,7 +91,8 @@ public final class OnFailure {
   /**
    * Returns whether the member gives up the leadership when the task fails.
    *
-   * @return true for a resign policy; false if the member remains the leader and runs the task again
+   * @return true for a resign policy; false if the member remains the leader and runs the task
+   *     again
    */
   public boolean resigns() {
     return resigns;

@@ -51,7 +51,8 @@ public record PeerStatus(
    *
    * @param latest the round-trip time of the latest request that was answered
    * @param smoothed a moving average in which each new answer has a weight of one eighth
-   * @param worst the longest round-trip time in the last minute; zero if the peer did not reply in that minute
+   * @param worst the longest round-trip time in the last minute; zero if the peer did not reply in
+   *     that minute
    * @since 0.1
    */
   public record RoundTrip(Duration latest, Duration smoothed, Duration worst) {
@@ -103,7 +104,8 @@ public record PeerStatus(
     /** Two processes have the same member id, and the earlier process still sends messages. */
     STALE_INCARNATION,
     /**
-     * The state directory of the peer, or of this member, is not the directory that the cluster has recorded for that member, for example because the disk was wiped.
+     * The state directory of the peer, or of this member, is not the directory that the cluster has
+     * recorded for that member, for example because the disk was wiped.
      */
     OTHER_DISK,
     /** The peer's configuration does not contain this member, or vice versa. */

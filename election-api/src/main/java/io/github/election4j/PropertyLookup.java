@@ -22,8 +22,8 @@ interface PropertyLookup {
   record Elements(String key, Map<Integer, String> byIndex) implements Found {}
 
   /**
-   * Returns the keys that are spellings of {@code name}, with their values. If {@code isList} is true, indexed
-   * keys such as {@code name[0]} are always searched too.
+   * Returns the keys that are spellings of {@code name}, with their values. If {@code isList} is
+   * true, indexed keys such as {@code name[0]} are always searched too.
    */
   List<Found> find(String name, boolean isList);
 

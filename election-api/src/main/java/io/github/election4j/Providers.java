@@ -39,7 +39,10 @@ final class Providers {
   /** Caches the results of {@link #addressFault}, keyed by the transport and the address. */
   private final Map<List<Object>, Optional<String>> addressFaults = new HashMap<>();
 
-  /** Caches the results of {@link #destinations(TransportProvider, List)}, keyed by the transport and the list of addresses. */
+  /**
+   * Caches the results of {@link #destinations(TransportProvider, List)}, keyed by the transport
+   * and the list of addresses.
+   */
   private final Map<List<Object>, Map<String, Set<String>>> destinations = new HashMap<>();
 
   Optional<ElectionEngine> engine(Faults faults) {
@@ -233,7 +236,10 @@ final class Providers {
     }
   }
 
-  /** The usable and the broken providers of one service. {@code toString()} lists them for an error message. */
+  /**
+   * The usable and the broken providers of one service. {@code toString()} lists them for an error
+   * message.
+   */
   private record Found<S>(List<Candidate<S>> usable, List<String> broken) {
 
     @Override

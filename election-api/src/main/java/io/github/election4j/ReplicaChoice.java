@@ -25,7 +25,10 @@ import java.util.function.Supplier;
 /** Holds the replica settings of a builder, validates them, and finds the replica's address. */
 final class ReplicaChoice {
 
-  /** The maximum length of a zone name. It equals the maximum length of a DNS name, so that the name of any node can be used as a zone. */
+  /**
+   * The maximum length of a zone name. It equals the maximum length of a DNS name, so that the name
+   * of any node can be used as a zone.
+   */
   private static final int MAX_ZONE_LENGTH = 253;
 
   /**
@@ -130,7 +133,9 @@ final class ReplicaChoice {
   }
 
   /**
-   * Adds an error if the list violates the {@link ReplicaListRules}. Returns a replica list that also checks the result of each later lookup, and fails the lookup if the result violates these rules.
+   * Adds an error if the list violates the {@link ReplicaListRules}. Returns a replica list that
+   * also checks the result of each later lookup, and fails the lookup if the result violates these
+   * rules.
    */
   private ReplicaList applyRules(ReplicaList list, List<Member> candidates, Faults faults) {
     if (text.isEmpty()) {
@@ -145,7 +150,9 @@ final class ReplicaChoice {
   }
 
   /**
-   * If the replica list is a DNS name whose {@linkplain ReplicaList#staleness() staleness} is shorter than the JVM's address cache time, raises the staleness to the cache time and logs a warning. {@code localhost} is exempt, because its address never changes.
+   * If the replica list is a DNS name whose {@linkplain ReplicaList#staleness() staleness} is
+   * shorter than the JVM's address cache time, raises the staleness to the cache time and logs a
+   * warning. {@code localhost} is exempt, because its address never changes.
    */
   private static ReplicaList coverCache(ReplicaList list) {
     Duration cache = AddressCache.ofThisJvm().stated().orElse(Duration.ZERO);
@@ -233,7 +240,8 @@ final class ReplicaChoice {
 
   /**
    * Returns the member at the configured address. A fixed list must contain that address; otherwise
-   * the result is empty. Other kinds of list are not checked, because they might not include this process yet.
+   * the result is empty. Other kinds of list are not checked, because they might not include this
+   * process yet.
    */
   private List<Member> given(ReplicaList list, String own) {
     Member self = ReplicaList.memberAt(list.spell(own));
@@ -267,7 +275,8 @@ final class ReplicaChoice {
   }
 
   /**
-   * Lists the pods, and retries once if the request fails. In a JVM with little CPU, loading the TLS classes can use up the whole timeout of the first request.
+   * Lists the pods, and retries once if the request fails. In a JVM with little CPU, loading the
+   * TLS classes can use up the whole timeout of the first request.
    */
   private static List<PodSource.Pod> podsOf(ReplicaList list) {
     try {

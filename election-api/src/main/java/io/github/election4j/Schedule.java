@@ -52,9 +52,9 @@ public final class Schedule {
   }
 
   /**
-   * Returns a schedule with a tick (a due time) at each multiple of a period, counted from 1970 in UTC. All
-   * members therefore have the same ticks, and a restart does not shift them. For example, a period
-   * of ten minutes gives ticks at 12:00, 12:10, and so on.
+   * Returns a schedule with a tick (a due time) at each multiple of a period, counted from 1970 in
+   * UTC. All members therefore have the same ticks, and a restart does not shift them. For example,
+   * a period of ten minutes gives ticks at 12:00, 12:10, and so on.
    *
    * @param period 1 ms to 100 years, in whole milliseconds
    * @return the schedule
@@ -76,9 +76,9 @@ public final class Schedule {
   }
 
   /**
-   * Returns a schedule with one tick (due time) per day. If daylight saving time skips the given time of day,
-   * the tick is delayed by the length of the gap. If the time of day occurs twice, the tick is at
-   * the first occurrence.
+   * Returns a schedule with one tick (due time) per day. If daylight saving time skips the given
+   * time of day, the tick is delayed by the length of the gap. If the time of day occurs twice, the
+   * tick is at the first occurrence.
    *
    * @param time the local time of the tick
    * @param zone the time zone, which must be the same on all members
@@ -161,9 +161,9 @@ public final class Schedule {
   }
 
   /**
-   * Returns a copy of this schedule with an initial delay. A member does not start a run until the delay
-   * has passed since the member registered the job. If a tick falls within the delay, the job runs
-   * late.
+   * Returns a copy of this schedule with an initial delay. A member does not start a run until the
+   * delay has passed since the member registered the job. If a tick falls within the delay, the job
+   * runs late.
    *
    * @param time 0 to 100 years; by default 0
    * @return the changed schedule
@@ -177,15 +177,16 @@ public final class Schedule {
    * tick again if that tick lies within the given time, and no member has a record that its run has
    * finished. The repeated run has the same {@link ScheduledRun#scheduledTime()}.
    *
-   * <p>A run that returns or throws has finished, so <b>a run that throws an exception is not retried.</b> A run has
-   * not finished if it was killed or interrupted, if {@link ScheduledRun#isHandingOver()} has
-   * returned true to it, if it has thrown during a hand-over, or if no thread could be started for
-   * it.
+   * <p>A run that returns or throws has finished, so <b>a run that throws an exception is not
+   * retried.</b> A run has not finished if it was killed or interrupted, if {@link
+   * ScheduledRun#isHandingOver()} has returned true to it, if it has thrown during a hand-over, or
+   * if no thread could be started for it.
    *
    * <p>The job must tolerate a second run of a tick. Without a state directory, the records are
    * lost when all members restart, so the leader then repeats even a tick that has finished. For
    * the same reason, the first deployment of the job runs its latest tick, if that tick lies within
-   * the given time. If the leader crashes during three runs of a tick, the tick is abandoned with a warning, because the job may be the cause of the crashes.
+   * the given time. If the leader crashes during three runs of a tick, the tick is abandoned with a
+   * warning, because the job may be the cause of the crashes.
    *
    * <p>A schedule with a fixed delay cannot have this option, because such a job already runs at
    * the start of each leadership.

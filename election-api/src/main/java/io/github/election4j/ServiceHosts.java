@@ -30,7 +30,10 @@ final class ServiceHosts {
   private final String service;
   private final NameService names;
 
-  /** The previous result of {@link #ids()}. These ids are tried again, so that a host stays a member if its reverse lookup alternates between several names. */
+  /**
+   * The previous result of {@link #ids()}. These ids are tried again, so that a host stays a member
+   * if its reverse lookup alternates between several names.
+   */
   private volatile List<String> known = List.of();
 
   ServiceHosts(String service, NameService names) {
@@ -91,7 +94,8 @@ final class ServiceHosts {
   /**
    * Returns the error for an unidentified address, or empty if the address may be skipped. The
    * address is not skipped if it has no reverse DNS name, or has a name within this service,
-   * because the cause may be a failing name server, and such a failure must not remove members from the cluster.
+   * because the cause may be a failing name server, and such a failure must not remove members from
+   * the cluster.
    */
   private Optional<String> fault(String address, String name, boolean noneFound) {
     if (name.equals(address)) {

@@ -15,8 +15,8 @@ import java.util.List;
 final class SettingsRules {
 
   /**
-   * The maximum close timeout. It is one and a half times the maximum task grace period, so that a valid close timeout exists for
-   * every valid grace period.
+   * The maximum close timeout. It is one and a half times the maximum task grace period, so that a
+   * valid close timeout exists for every valid grace period.
    */
   private static final Duration MAX_CLOSE_TIMEOUT = Duration.ofMinutes(90);
 
@@ -129,7 +129,8 @@ final class SettingsRules {
   }
 
   /**
-   * Doubles a duration. {@code multipliedBy(2)} would load {@code BigDecimal}, which slows down startup; see {@link TimingChoice}.
+   * Doubles a duration. {@code multipliedBy(2)} would load {@code BigDecimal}, which slows down
+   * startup; see {@link TimingChoice}.
    */
   private static Duration twice(Duration time) {
     return time.plus(time);

@@ -13,7 +13,9 @@ import java.util.Optional;
  * Immutable; no component is null.
  *
  * @param failures how many runs have failed since the member started
- * @param failing whether work is not being done because of a failure. This is true during the delay that an {@link OnFailure} policy imposes after a failure; for the rest of the leadership after a task without such a policy has failed; and while the latest run of any {@linkplain
+ * @param failing whether work is not being done because of a failure. This is true during the delay
+ *     that an {@link OnFailure} policy imposes after a failure; for the rest of the leadership
+ *     after a task without such a policy has failed; and while the latest run of any {@linkplain
  *     Election#runJobIfLeader job} in this leadership has failed. All calls to {@link
  *     Election#runIfLeader} count as a single job
  * @param hanging whether a run is still in progress although its leadership and the task grace

@@ -37,11 +37,15 @@ final class TimingChoice {
           Duration.ofSeconds(1));
 
   /**
-   * The default grace period for scheduled jobs. The close timeout is derived from this period, and is short enough for a replica to stop within the default termination grace period of Kubernetes, which is 30 s.
+   * The default grace period for scheduled jobs. The close timeout is derived from this period, and
+   * is short enough for a replica to stop within the default termination grace period of
+   * Kubernetes, which is 30 s.
    */
   private static final Duration JOB_GRACE = Duration.ofSeconds(15);
 
-  /** The base timing. Each value that the user has not set is computed by scaling its base value. */
+  /**
+   * The base timing. Each value that the user has not set is computed by scaling its base value.
+   */
   private Timing base;
 
   private Duration baseLease;
@@ -59,7 +63,10 @@ final class TimingChoice {
 
   Optional<Duration> stretchUpTo = Optional.empty();
 
-  /** Creates an instance. {@code isGiven} is true if the user has passed {@code base}, and false if {@code base} holds the default settings. */
+  /**
+   * Creates an instance. {@code isGiven} is true if the user has passed {@code base}, and false if
+   * {@code base} holds the default settings.
+   */
   TimingChoice(ElectionSettings base, boolean isGiven) {
     baseIsGiven = isGiven;
     this.base = base.timing();
@@ -88,8 +95,9 @@ final class TimingChoice {
   }
 
   /**
-   * Returns whether {@link #STEADY} applies: the user has set no timing value, and {@link #ceiling()} is at least the minimum election timeout of {@code STEADY}. With a lower ceiling, the timeouts
-   * start at {@link #base} instead.
+   * Returns whether {@link #STEADY} applies: the user has set no timing value, and {@link
+   * #ceiling()} is at least the minimum election timeout of {@code STEADY}. With a lower ceiling,
+   * the timeouts start at {@link #base} instead.
    */
   private boolean isSteady() {
     return !isGiven() && ceiling().compareTo(STEADY.minElectionTimeout()) >= 0;

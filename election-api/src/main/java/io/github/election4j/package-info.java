@@ -39,8 +39,8 @@
  *   <li>{@link Election#close close()} hands over the leadership and stops this member.
  * </ul>
  *
- * <p>{@link ElectionBuilder} configures a member. A task uses its {@link Leadership} to check whether
- * it may continue, and to get its fencing token.
+ * <p>{@link ElectionBuilder} configures a member. A task uses its {@link Leadership} to check
+ * whether it may continue, and to get its fencing token.
  *
  * <h2>Terminology</h2>
  *

@@ -20,7 +20,8 @@ import java.util.function.Predicate;
  * a message broker or an RPC library. Implement {@link #name}, {@link #call} and {@link #serve},
  * and use the class like any other {@link TransportProvider}.
  *
- * <p>The library encodes the messages, matches each reply to its request, enforces timeouts, and rejects malformed or oversized messages. All features work over such a transport, including the
+ * <p>The library encodes the messages, matches each reply to its request, enforces timeouts, and
+ * rejects malformed or oversized messages. All features work over such a transport, including the
  * records of scheduled jobs, many elections at one address, and the {@code election} command.
  *
  * <p>A message may be lost, delayed, duplicated or reordered, but must not be changed. All methods
@@ -50,8 +51,9 @@ public interface ByteTransport extends TransportProvider {
   byte[] call(String address, byte[] request, Duration timeout) throws Exception;
 
   /**
-   * Starts listening at an address and passing the received requests to a handler. Returns as soon as requests can be received. The elections of a process that have the same address and the same {@linkplain #name
-   * transport name} share one call of this method.
+   * Starts listening at an address and passing the received requests to a handler. Returns as soon
+   * as requests can be received. The elections of a process that have the same address and the same
+   * {@linkplain #name transport name} share one call of this method.
    *
    * <p><b>Fail if another process already serves the address,</b> if the transport can detect this.
    * Two processes with the same address act as the same member, so two leaders can be active.
@@ -84,8 +86,9 @@ public interface ByteTransport extends TransportProvider {
   }
 
   /**
-   * Handles the requests that the transport receives, and returns the replies. Implemented by the library. A call blocks until the reply is ready. A
-   * member's request can take as long as a disk write, and an admin command can take seconds.
+   * Handles the requests that the transport receives, and returns the replies. Implemented by the
+   * library. A call blocks until the reply is ready. A member's request can take as long as a disk
+   * write, and an admin command can take seconds.
    *
    * @since 0.1
    */
@@ -104,7 +107,8 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Answers a request. This method never throws; if it refuses the request, it returns a reply that contains the refusal.
+     * Answers a request. This method never throws; if it refuses the request, it returns a reply
+     * that contains the refusal.
      *
      * @param request the received bytes; not null
      * @param caller what the transport has verified about the sender; not null
@@ -193,7 +197,8 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Converts this caller to the {@link RequestHandler.Origin} that the engine expects. A transport does not need this method.
+     * Converts this caller to the {@link RequestHandler.Origin} that the engine expects. A
+     * transport does not need this method.
      *
      * @param sender the member id that the request states; empty for an operator's request
      * @return the origin of that request

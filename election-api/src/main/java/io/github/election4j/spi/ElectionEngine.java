@@ -33,7 +33,8 @@ public interface ElectionEngine {
   Election start(ElectionPlan plan) throws ElectionException;
 
   /**
-   * Starts a member that hands the leadership over to a voter of higher priority, as {@link io.github.election4j.ElectionBuilder#yieldAfter} describes.
+   * Starts a member that hands the leadership over to a voter of higher priority, as {@link
+   * io.github.election4j.ElectionBuilder#yieldAfter} describes.
    *
    * @param plan the member to start, checked by the builder; not null
    * @param yieldAfter how long that voter must respond without interruption before the hand-over; 0
@@ -76,7 +77,8 @@ public interface ElectionEngine {
    *
    * @param plan the new members, checked by the caller; not null
    * @return the recovered state
-   * @throws ElectionException if the directory is in use, does not contain a vote record, does not belong to any of the members, or cannot be read or written; nothing was changed
+   * @throws ElectionException if the directory is in use, does not contain a vote record, does not
+   *     belong to any of the members, or cannot be read or written; nothing was changed
    */
   Recovered recover(RecoveryPlan plan) throws ElectionException;
 

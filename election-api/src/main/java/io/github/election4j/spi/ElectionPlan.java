@@ -16,8 +16,8 @@ import java.util.function.Supplier;
  * Everything that the engine needs to start a member, as validated by the builder.
  *
  * @param self the member to run
- * @param founders the initial members of the cluster, including the member itself; empty for a member that
- *     joins, and for a member that discovers the initial members
+ * @param founders the initial members of the cluster, including the member itself; empty for a
+ *     member that joins, and for a member that discovers the initial members
  * @param settings the member's settings
  * @param seams the transport and the vote store
  * @param users the application's callbacks and the options for running them
@@ -97,7 +97,8 @@ public record ElectionPlan(
   }
 
   /**
-   * Specifies how a member without a stored vote record discovers the initial members of its cluster.
+   * Specifies how a member without a stored vote record discovers the initial members of its
+   * cluster.
    *
    * @param count the number of initial members
    * @param supplier returns the current members; may block

@@ -244,7 +244,8 @@ public final class ElectionProperties {
   }
 
   /**
-   * Returns the property key of a builder setting, for example {@code rpc-timeout} for {@code rpcTimeout}.
+   * Returns the property key of a builder setting, for example {@code rpc-timeout} for {@code
+   * rpcTimeout}.
    *
    * @param setting as in {@link Fault#setting()}
    * @return the key, which is {@code member} for a part of a member, such as its address; the
@@ -260,7 +261,8 @@ public final class ElectionProperties {
   }
 
   /**
-   * Returns the name of a setting for use in an error message. The setting may be only one part of a property, such as the lower bound of a range.
+   * Returns the name of a setting for use in an error message. The setting may be only one part of
+   * a property, such as the lower bound of a range.
    *
    * @param setting as in {@link Fault#setting()}
    * @param name the name of its property, as the user wrote it

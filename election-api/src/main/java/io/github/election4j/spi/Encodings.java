@@ -8,11 +8,15 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Decodes UTF-8. For any other input, this class throws an exception that states the probable encoding. */
+/**
+ * Decodes UTF-8. For any other input, this class throws an exception that states the probable
+ * encoding.
+ */
 final class Encodings {
 
   /**
-   * The number of bytes that are examined to distinguish UTF-16, UTF-32 and binary data. The sample starts just before the first zero byte.
+   * The number of bytes that are examined to distinguish UTF-16, UTF-32 and binary data. The sample
+   * starts just before the first zero byte.
    */
   private static final int SAMPLE = 64;
 

@@ -15,11 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * A transport that sends requests and replies without blocking, on a few threads of its own. Renewing the lease then does not depend on any other thread: the thread that creates a heartbeat also writes it to the network,
- * and the thread that reads the reply also delivers the reply.
+ * A transport that sends requests and replies without blocking, on a few threads of its own.
+ * Renewing the lease then does not depend on any other thread: the thread that creates a heartbeat
+ * also writes it to the network, and the thread that reads the reply also delivers the reply.
  *
  * <p>This interface is optional: {@link Transport#call} and {@link Transport#close} are all that an
- * election needs. The rules that {@link #peersChanged} and {@link #close} specify for calls also apply to requests sent with {@link #send}.
+ * election needs. The rules that {@link #peersChanged} and {@link #close} specify for calls also
+ * apply to requests sent with {@link #send}.
  *
  * <p>Such a transport passes requests of other members to {@link RequestHandler#receive} instead of
  * {@link RequestHandler#handle}. If the transport's threads have died, the transport calls {@link
@@ -44,8 +46,8 @@ public interface NonBlockingTransport extends Transport {
    * @param request the request; not null
    * @param timeout how long to wait for the reply in total, including the time to connect;
    *     positive. A timeout may be reported some milliseconds late
-   * @param receiver receives the reply, or an IOException in the cases in which {@link Transport#call}
-   *     would throw; not null
+   * @param receiver receives the reply, or an IOException in the cases in which {@link
+   *     Transport#call} would throw; not null
    * @throws IllegalArgumentException if the timeout is not positive
    */
   void send(Member member, Request request, Duration timeout, ReplyReceiver receiver);

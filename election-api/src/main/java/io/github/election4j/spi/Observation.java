@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * An occurrence that a member reports to its monitoring plug-ins. Observations include all events that
- * listeners receive, and details that only operators need. They are immutable; no component is
+ * An occurrence that a member reports to its monitoring plug-ins. Observations include all events
+ * that listeners receive, and details that only operators need. They are immutable; no component is
  * null. The member measures durations on the monotonic clock, so a late delivery does not change
  * them.
  *
@@ -181,7 +181,8 @@ public sealed interface Observation {
    * @param term the member's term
    * @param sender the sender's id as stated in the request, not authenticated
    * @param origin the source of the request, as human-readable text
-   * @param verdict the reason; empty if the sender id in the request does not match the peer at the other end of the connection
+   * @param verdict the reason; empty if the sender id in the request does not match the peer at the
+   *     other end of the connection
    * @since 0.1
    */
   record RequestRefused(long term, String sender, String origin, Optional<Verdict> verdict)
@@ -197,7 +198,8 @@ public sealed interface Observation {
 
   /**
    * Observations were dropped at this point, because this monitoring plug-in was too slow. At most
-   * 1,024 observations are queued for a plug-in. Observations of a gained or lost leadership, and the observation that the member has stopped, are never dropped.
+   * 1,024 observations are queued for a plug-in. Observations of a gained or lost leadership, and
+   * the observation that the member has stopped, are never dropped.
    *
    * @param term the member's term at the last dropped observation
    * @param count the number of dropped observations, at least 1

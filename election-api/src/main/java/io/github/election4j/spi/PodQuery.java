@@ -50,7 +50,8 @@ record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6
   }
 
   /**
-   * Loads the {@link PodSource}. It searches the same class loaders as for the other services; the module's Javadoc lists those class loaders.
+   * Loads the {@link PodSource}. It searches the same class loaders as for the other services; the
+   * module's Javadoc lists those class loaders.
    */
   private static PodSource load() {
     ModuleLayer layer = PodSource.class.getModule().getLayer();

@@ -50,14 +50,15 @@ public interface PodSource {
   OwnPod ownPod() throws IOException;
 
   /**
-   * Lists the pods of this process's namespace in which a replica may be running. Blocks for the request to the API server.
+   * Lists the pods of this process's namespace in which a replica may be running. Blocks for the
+   * request to the API server.
    *
    * <p>For safety, the result must be a snapshot of one instant during this call. A pod that has
    * appeared in a result must appear in every later result, for as long as a process can run in the
    * pod at that address.
    *
-   * <p>An implementation that uses a timeout increases that timeout after a call that has timed out or was
-   * interrupted, so that a slow request succeeds when it is retried.
+   * <p>An implementation that uses a timeout increases that timeout after a call that has timed out
+   * or was interrupted, so that a slow request succeeds when it is retried.
    *
    * @param selector a label selector, in the syntax of {@code kubectl --selector}
    * @param port the port to use in each address

@@ -12,8 +12,9 @@ import java.util.function.Function;
 /**
  * Provides settings as text, and collects the errors in them. The sources are the properties of
  * {@link io.github.election4j.Election#builderFrom(Function)} and the options of the {@code
- * election} command. Code that reads the settings reports each error and continues, so that the user sees all errors at once. An error that is reported twice is listed only once. Not thread-safe; no argument or result is
- * null.
+ * election} command. Code that reads the settings reports each error and continues, so that the
+ * user sees all errors at once. An error that is reported twice is listed only once. Not
+ * thread-safe; no argument or result is null.
  *
  * @since 0.1
  */
@@ -81,7 +82,8 @@ public interface PropertySource {
    *
    * @param key the property
    * @param found the property's value in quotes, or other words if the value may be a secret
-   * @param reason why the value cannot be used, as a sentence that makes sense without {@code found}
+   * @param reason why the value cannot be used, as a sentence that makes sense without {@code
+   *     found}
    */
   default void unusable(String key, String found, String reason) {
     refuse(key, found, reason);

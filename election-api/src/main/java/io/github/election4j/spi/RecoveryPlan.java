@@ -17,7 +17,9 @@ import java.util.OptionalInt;
  * @param members the new members
  * @param longestLease the longest lease duration that any member of the lost cluster may have asked
  *     for
- * @param era the era (a range of 2^40 terms) of the recovered cluster. Normally empty, which selects the era that follows the era of the stored term. It is given if the vote record is incorrect, and only the member's identity is then read from the record
+ * @param era the era (a range of 2^40 terms) of the recovered cluster. Normally empty, which
+ *     selects the era that follows the era of the stored term. It is given if the vote record is
+ *     incorrect, and only the member's identity is then read from the record
  * @since 0.1
  * @hidden
  */

@@ -115,8 +115,9 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns the {@link Member} that represents the replica with the given address. The replica's id is the address in lower case. If that string is not a valid id, the invalid characters are replaced, and a hash keeps the ids of different addresses
-   * distinct.
+   * Returns the {@link Member} that represents the replica with the given address. The replica's id
+   * is the address in lower case. If that string is not a valid id, the invalid characters are
+   * replaced, and a hash keeps the ids of different addresses distinct.
    *
    * @param address as spelled in the replica list; not null
    * @return a member with the default priority
@@ -172,7 +173,8 @@ public final class ReplicaList {
    * Returns the pod of this process, without a request to the API server.
    *
    * @return the pod; empty if this is not a {@linkplain #isPods list of pods}
-   * @throws UncheckedIOException if this process is not running in a pod, or its pod has no credentials
+   * @throws UncheckedIOException if this process is not running in a pod, or its pod has no
+   *     credentials
    */
   public Optional<PodSource.OwnPod> ownPod() {
     return podQuery().map(PodQuery::ownPod);
@@ -209,9 +211,9 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns the replicas whose addresses belong to this machine. A new pod or container is not listed yet, so
-   * the address of the machine's host name is used if no listed address is local. Blocks for
-   * lookups.
+   * Returns the replicas whose addresses belong to this machine. A new pod or container is not
+   * listed yet, so the address of the machine's host name is used if no listed address is local.
+   * Blocks for lookups.
    *
    * @param listed a result of {@link #members}, or empty if the lookup has failed; not null
    * @return the local replicas, in the given order; empty if there are none
@@ -276,7 +278,8 @@ public final class ReplicaList {
 
   /**
    * Returns a copy that uses the IPv6 addresses, instead of the IPv4 addresses, of a DNS name or a
-   * pod that has both. Call this method before {@link #checkedBy}, because the copy does not keep the checks of this list.
+   * pod that has both. Call this method before {@link #checkedBy}, because the copy does not keep
+   * the checks of this list.
    *
    * @return the copy; this instance for a fixed list and for a supplier
    */

@@ -126,8 +126,8 @@ sealed interface ReplicaSource
     }
 
     /**
-     * Returns a copy that prefers IPv6 addresses, or empty for localhost. With localhost, a replica at ::1 and a replica at 127.0.0.1 would each
-     * find only itself, and both would become leaders.
+     * Returns a copy that prefers IPv6 addresses, or empty for localhost. With localhost, a replica
+     * at ::1 and a replica at 127.0.0.1 would each find only itself, and both would become leaders.
      */
     @Override
     public Optional<ReplicaSource> preferringIpv6() {

@@ -14,9 +14,10 @@ import java.time.Duration;
  * thread that reads all replies, so no method may block. An exception is logged and has no other
  * effect.
  *
- * <p>A leader repeatedly sends the same heartbeat and gets the same reply. As an optimization, a transport may resend such a request periodically on the leader's behalf, and combine the repeated requests and replies of many
- * elections into one message per process. A transport without this optimization needs only {@link
- * #replied(Reply)} and {@link #failed}.
+ * <p>A leader repeatedly sends the same heartbeat and gets the same reply. As an optimization, a
+ * transport may resend such a request periodically on the leader's behalf, and combine the repeated
+ * requests and replies of many elections into one message per process. A transport without this
+ * optimization needs only {@link #replied(Reply)} and {@link #failed}.
  *
  * @since 0.1
  */
@@ -38,8 +39,8 @@ public interface ReplyReceiver {
   void failed(IOException reason);
 
   /**
-   * Returns the interval at which the transport may resend this request on the sender's behalf. By default the request is
-   * sent only once.
+   * Returns the interval at which the transport may resend this request on the sender's behalf. By
+   * default the request is sent only once.
    *
    * @return the interval; zero for a request that is sent once
    */
@@ -48,10 +49,14 @@ public interface ReplyReceiver {
   }
 
   /**
-   * Receives the reply to a request that the transport resends periodically from now on. The same reply applies to each resent request, and the transport calls {@link #repliedAgain} each time the other member confirms the request.
+   * Receives the reply to a request that the transport resends periodically from now on. The same
+   * reply applies to each resent request, and the transport calls {@link #repliedAgain} each time
+   * the other member confirms the request.
    *
    * @param reply the reply; not null
-   * @param end stops the resending. Any thread may run this action, and the action does not block. Afterwards the other member receives only the copies of the request that were already being sent; not null
+   * @param end stops the resending. Any thread may run this action, and the action does not block.
+   *     Afterwards the other member receives only the copies of the request that were already being
+   *     sent; not null
    */
   default void replied(Reply reply, Runnable end) {
     end.run();
@@ -59,16 +64,19 @@ public interface ReplyReceiver {
   }
 
   /**
-   * Reports that the transport has resent this request, and that the other member has confirmed it again. A leader extends its
-   * lease in response to this call, so a transport must uphold the guarantee of {@link
-   * RequestHandler.Answer#replyAgain}.
+   * Reports that the transport has resent this request, and that the other member has confirmed it
+   * again. A leader extends its lease in response to this call, so a transport must uphold the
+   * guarantee of {@link RequestHandler.Answer#replyAgain}.
    *
    * @param sentNanos {@link System#nanoTime}, read before the request was resent
    */
   default void repliedAgain(long sentNanos) {}
 
   /**
-   * Reports that the transport has stopped resending this request, because the other member has cancelled the resending or no longer confirms the request, or because the connection was lost. Until this call, a leader does not send heartbeats of its own to that member. This method is not called if this receiver has stopped the resending itself.
+   * Reports that the transport has stopped resending this request, because the other member has
+   * cancelled the resending or no longer confirms the request, or because the connection was lost.
+   * Until this call, a leader does not send heartbeats of its own to that member. This method is
+   * not called if this receiver has stopped the resending itself.
    */
   default void repliesNoMore() {}
 }

@@ -38,7 +38,8 @@ public interface RequestHandler {
   /**
    * Accepts a request and returns without blocking. This method is for non-blocking transports,
    * which call it on the thread that reads all requests. The reply goes to {@code answer} exactly
-   * once, from any thread, possibly before this method returns. If this method throws, the request is treated as refused.
+   * once, from any thread, possibly before this method returns. If this method throws, the request
+   * is treated as refused.
    *
    * <p>The default implementation calls {@link #handle} on a separate thread.
    *
@@ -51,13 +52,15 @@ public interface RequestHandler {
   }
 
   /**
-   * Accepts an {@link Envelope}, which is a message outside the election protocol, and returns without blocking. Only an {@link EnvelopeTransport} calls this
-   * method. The default implementation rejects all envelopes.
+   * Accepts an {@link Envelope}, which is a message outside the election protocol, and returns
+   * without blocking. Only an {@link EnvelopeTransport} calls this method. The default
+   * implementation rejects all envelopes.
    *
    * @param request the envelope, already checked by the codec; not null
    * @param origin the source of the envelope; not null
-   * @return a future of the reply, which may complete on any thread. If the future fails with {@link
-   *     UnsupportedOperationException}, the transport reports that exception to the caller. Any other failure means that the envelope was refused
+   * @return a future of the reply, which may complete on any thread. If the future fails with
+   *     {@link UnsupportedOperationException}, the transport reports that exception to the caller.
+   *     Any other failure means that the envelope was refused
    */
   default CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
     return CompletableFuture.failedFuture(
@@ -80,7 +83,10 @@ public interface RequestHandler {
   default void failed(String reason) {}
 
   /**
-   * Reports an indication that a peer's process has terminated, such as a refused connection. Returns immediately. The engine decides how to react. Each transport reports the kinds of {@link Evidence} that it can detect; a transport that cannot detect any never calls this method.
+   * Reports an indication that a peer's process has terminated, such as a refused connection.
+   * Returns immediately. The engine decides how to react. Each transport reports the kinds of
+   * {@link Evidence} that it can detect; a transport that cannot detect any never calls this
+   * method.
    *
    * @param memberId the id that the peer stated, or the id under which the transport contacted the
    *     peer; not null
@@ -89,8 +95,11 @@ public interface RequestHandler {
   default void suspect(String memberId, Evidence evidence) {}
 
   /**
-   * Reports that a connection with a peer has been re-established, after the peer was reported to {@link #suspect} or a connection was lost. This call clears the suspicion, and the member sends
-   * its configuration to the peer. Returns immediately. A transport that {@linkplain ReplyReceiver resends requests} must call this method, because a leader sends few heartbeats to a suspected peer while the transport resends the heartbeats to the other peers.
+   * Reports that a connection with a peer has been re-established, after the peer was reported to
+   * {@link #suspect} or a connection was lost. This call clears the suspicion, and the member sends
+   * its configuration to the peer. Returns immediately. A transport that {@linkplain ReplyReceiver
+   * resends requests} must call this method, because a leader sends few heartbeats to a suspected
+   * peer while the transport resends the heartbeats to the other peers.
    *
    * @param memberId the id of the peer; not null
    */
@@ -110,11 +119,12 @@ public interface RequestHandler {
    * <p>A timeout, a reset or an unreachable host is not a refusal. A transport that cannot check
    * these conditions never calls this method.
    *
-   * <p>The setting {@code refusedMeansDead} determines whether a refused connection proves that the process has terminated: see
-   * {@link io.github.election4j.ElectionSettings.Lease}.
+   * <p>The setting {@code refusedMeansDead} determines whether a refused connection proves that the
+   * process has terminated: see {@link io.github.election4j.ElectionSettings.Lease}.
    *
    * @param memberId the id of the peer; not null
-   * @param incarnation the incarnation (start counter) of the peer's process that this transport had connected to at that address
+   * @param incarnation the incarnation (start counter) of the peer's process that this transport
+   *     had connected to at that address
    */
   default void refused(String memberId, long incarnation) {}
 
@@ -142,7 +152,8 @@ public interface RequestHandler {
     void refuse(String reason);
 
     /**
-     * Returns whether the caller's transport can resend this request periodically: see {@link ReplyReceiver}.
+     * Returns whether the caller's transport can resend this request periodically: see {@link
+     * ReplyReceiver}.
      *
      * @return whether {@link #replyAgain} behaves differently from {@link #reply}
      */
@@ -151,13 +162,17 @@ public interface RequestHandler {
     }
 
     /**
-     * Sends a reply that also answers each <em>repetition</em>, that is, each copy of the request that the caller's transport resends periodically. The reply applies until the returned action is run. Any thread may run that action, and the action does not block.
+     * Sends a reply that also answers each <em>repetition</em>, that is, each copy of the request
+     * that the caller's transport resends periodically. The reply applies until the returned action
+     * is run. Any thread may run that action, and the action does not block.
      *
      * <p><b>The guarantee on which leases depend.</b> A transport calls {@link
      * ReplyReceiver#repliedAgain} for a repetition only if {@code again} has run for that
      * repetition after the repetition was sent, and if the returned action had not yet been run
      * when {@code again} <em>returned</em>. Suppose that a handler writes the current time to a
-     * volatile field in {@code again}, and reads the field after running the action. The time that the handler reads is then no earlier than the send time of any repetition that is ever confirmed to the caller.
+     * volatile field in {@code again}, and reads the field after running the action. The time that
+     * the handler reads is then no earlier than the send time of any repetition that is ever
+     * confirmed to the caller.
      *
      * <p>The guarantee must hold no matter which messages are lost or delayed, and at which point a
      * thread is descheduled. The answer to a repetition should therefore identify the requests that

@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Calls the handler of a transport as the contract of {@link Transport} requires: only after {@link
- * #serve}, concurrently for concurrent requests, and never after {@link #close} has returned.
- * If the handler throws an exception, the request is refused. This class is an optional helper for
+ * #serve}, concurrently for concurrent requests, and never after {@link #close} has returned. If
+ * the handler throws an exception, the request is refused. This class is an optional helper for
  * blocking transports.
  *
  * <p>All methods are thread-safe, and none takes a lock.
@@ -43,8 +43,9 @@ public final class ServedHandler {
   private static final RequestHandler CLOSED = refusing("this member is closed");
 
   /**
-   * The maximum number of {@link Envelope} messages that are handled concurrently. The limit is low, because envelopes are larger
-   * than requests, and a leader sends only one envelope at a time to each member.
+   * The maximum number of {@link Envelope} messages that are handled concurrently. The limit is
+   * low, because envelopes are larger than requests, and a leader sends only one envelope at a time
+   * to each member.
    */
   private static final int MAX_ENVELOPES = 32;
 
@@ -104,12 +105,13 @@ public final class ServedHandler {
   }
 
   /**
-   * Passes an {@link Envelope} to the handler, as {@link RequestHandler#exchange} does. Never throws.
+   * Passes an {@link Envelope} to the handler, as {@link RequestHandler#exchange} does. Never
+   * throws.
    *
    * @param request the envelope; not null
    * @param origin the source of the envelope; not null
-   * @return a future of the reply. The future fails with {@link RequestRefusedException} before {@link #serve}
-   *     and after {@link #close}, and if too many envelopes wait for their replies
+   * @return a future of the reply. The future fails with {@link RequestRefusedException} before
+   *     {@link #serve} and after {@link #close}, and if too many envelopes wait for their replies
    */
   public CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
     CompletableFuture<Envelope> reply = new CompletableFuture<>();
@@ -140,8 +142,9 @@ public final class ServedHandler {
   }
 
   /**
-   * Stops calling the handler and waits for running calls, for at most 0.9 s. If the handler itself calls this method, the method does not wait for that call of the handler. Idempotent. If the calling thread is interrupted, the
-   * method stops waiting and restores the interrupt.
+   * Stops calling the handler and waits for running calls, for at most 0.9 s. If the handler itself
+   * calls this method, the method does not wait for that call of the handler. Idempotent. If the
+   * calling thread is interrupted, the method stops waiting and restores the interrupt.
    */
   public void close() {
     handler.set(CLOSED);

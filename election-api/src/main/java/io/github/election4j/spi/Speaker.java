@@ -7,8 +7,9 @@ package io.github.election4j.spi;
 import java.util.Set;
 
 /**
- * The peer at the other end of the connection on which a request arrived, as far as the transport can identify that peer. A transport only reports the identity of the peer. The engine decides which requests the peer may send, by the same
- * rules for all transports.
+ * The peer at the other end of the connection on which a request arrived, as far as the transport
+ * can identify that peer. A transport only reports the identity of the peer. The engine decides
+ * which requests the peer may send, by the same rules for all transports.
  *
  * @since 0.1
  */
@@ -38,7 +39,8 @@ public sealed interface Speaker {
   record Greeted(String memberId) implements Speaker {}
 
   /**
-   * A peer that is authenticated for the group of this transport. Identities that the peer has in other groups are not included.
+   * A peer that is authenticated for the group of this transport. Identities that the peer has in
+   * other groups are not included.
    *
    * @param memberIds the authenticated member ids; empty for an operator; not null
    * @param operator whether the peer is an authenticated operator and may send admin commands; a

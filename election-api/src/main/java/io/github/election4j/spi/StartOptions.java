@@ -21,7 +21,10 @@ import java.util.function.UnaryOperator;
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not accept @hidden on a type.
 public final class StartOptions {
 
-  /** The default options: the member may lead, never hands over to a voter of higher priority, and has fixed timeouts. */
+  /**
+   * The default options: the member may lead, never hands over to a voter of higher priority, and
+   * has fixed timeouts.
+   */
   public static final StartOptions DEFAULTS = new StartOptions(new Values());
 
   /**
@@ -64,7 +67,8 @@ public final class StartOptions {
   /**
    * Returns the value of {@link io.github.election4j.ElectionBuilder#yieldAfter}.
    *
-   * @return how long a voter of higher priority must respond without interruption before the leader hands over to that voter; 0 if these hand-overs are disabled
+   * @return how long a voter of higher priority must respond without interruption before the leader
+   *     hands over to that voter; 0 if these hand-overs are disabled
    */
   public Duration yieldAfter() {
     return values.yieldAfter;
@@ -120,7 +124,8 @@ public final class StartOptions {
   }
 
   /**
-   * Returns the replica list of {@link io.github.election4j.ElectionBuilder#replicas(String)}. The {@link ElectionPlan} of a replica has no initial members, and keeps the vote in memory only.
+   * Returns the replica list of {@link io.github.election4j.ElectionBuilder#replicas(String)}. The
+   * {@link ElectionPlan} of a replica has no initial members, and keeps the vote in memory only.
    *
    * @return empty unless the member is a replica
    */
@@ -141,8 +146,8 @@ public final class StartOptions {
   /**
    * Returns the value of {@link io.github.election4j.ElectionBuilder#firstTermFromClock}.
    *
-   * @return whether a new cluster derives its first term from the wall clock, as a cluster of replicas
-   *     always does
+   * @return whether a new cluster derives its first term from the wall clock, as a cluster of
+   *     replicas always does
    */
   public boolean firstTermFromClock() {
     return values.firstTermFromClock;
@@ -197,7 +202,8 @@ public final class StartOptions {
   }
 
   /**
-   * Returns whether a replica that does not belong to a cluster may switch to another address of its machine that is in the replica list.
+   * Returns whether a replica that does not belong to a cluster may switch to another address of
+   * its machine that is in the replica list.
    *
    * @return false by default, and if {@link io.github.election4j.ElectionBuilder#replicaAddress} is
    *     set
@@ -209,7 +215,8 @@ public final class StartOptions {
   /**
    * Returns a copy of these options with a different value of {@link #choosesAddress()}.
    *
-   * @param enabled whether the replica may switch from the address in the {@link ElectionPlan} to another address
+   * @param enabled whether the replica may switch from the address in the {@link ElectionPlan} to
+   *     another address
    * @return changed options
    */
   public StartOptions withChoosesAddress(boolean enabled) {

@@ -12,8 +12,9 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Sends this member's requests to other members, and delivers their requests to this member. Requests may be lost, delayed,
- * duplicated or reordered, and may get no reply. All methods are thread-safe.
+ * Sends this member's requests to other members, and delivers their requests to this member.
+ * Requests may be lost, delayed, duplicated or reordered, and may get no reply. All methods are
+ * thread-safe.
  *
  * <p>A {@link ByteTransport} is easier to write. Implement this interface only for more speed or to
  * report {@linkplain Evidence evidence} of a crash. In that case, and in a wrapper around another
@@ -78,8 +79,9 @@ public interface Transport extends AutoCloseable {
   }
 
   /**
-   * Closes the transport. A transport may stop listening only in this method, or after its call to {@link RequestHandler#failed} has returned. Until then the transport must not refuse connections, because
-   * peers would conclude that the member is dead while it may still be active.
+   * Closes the transport. A transport may stop listening only in this method, or after its call to
+   * {@link RequestHandler#failed} has returned. Until then the transport must not refuse
+   * connections, because peers would conclude that the member is dead while it may still be active.
    *
    * <p>When this method returns, the address is free, the handler is not called again, and all
    * threads of the transport end. Every pending and later {@link #call} throws {@link IOException}.

@@ -76,8 +76,9 @@ public interface TransportProvider {
   /**
    * Applies the properties that belong to this transport. A builder that was {@linkplain
    * io.github.election4j.Election#builderFrom(java.util.function.Function) made from properties}
-   * calls this method before anything is opened. May block to read files. The default implementation does not support any properties, and rejects {@code bind} and the TLS properties, so that
-   * they are not silently ignored.
+   * calls this method before anything is opened. May block to read files. The default
+   * implementation does not support any properties, and rejects {@code bind} and the TLS
+   * properties, so that they are not silently ignored.
    *
    * @param properties all properties of the member; receives the errors; not null
    * @param groups the groups in which the member will use the transport; not null

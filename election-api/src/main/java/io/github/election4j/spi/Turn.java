@@ -12,24 +12,27 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets a transport batch the messages that a thread sends each time it wakes up. An instance represents the work of one wake-up, which is called a <em>turn</em>. In a turn, the thread runs all due timers or reads all received messages, often for many elections. At
- * the end of the turn a transport can send all messages to one process together.
+ * Lets a transport batch the messages that a thread sends each time it wakes up. An instance
+ * represents the work of one wake-up, which is called a <em>turn</em>. In a turn, the thread runs
+ * all due timers or reads all received messages, often for many elections. At the end of the turn a
+ * transport can send all messages to one process together.
  *
- * <p>The engine marks each turn by running the work inside {@link #take}. A transport that sends each message at once can ignore this
- * class.
+ * <p>The engine marks each turn by running the work inside {@link #take}. A transport that sends
+ * each message at once can ignore this class.
  *
  * @since 0.1
  */
 public final class Turn {
 
   /**
-   * How long the actions passed to {@link #atEnd} may be deferred. The value is short compared with a lease, because
-   * messages that are deferred for longer may arrive too late.
+   * How long the actions passed to {@link #atEnd} may be deferred. The value is short compared with
+   * a lease, because messages that are deferred for longer may arrive too late.
    */
   static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /**
-   * The current {@code Turn} of each thread that is inside {@link #take}. A {@code ThreadLocal} is not used, because it is slow before the JIT compiler has compiled the code.
+   * The current {@code Turn} of each thread that is inside {@link #take}. A {@code ThreadLocal} is
+   * not used, because it is slow before the JIT compiler has compiled the code.
    */
   private static final Map<Thread, Turn> CURRENT = new ConcurrentHashMap<>();
 
@@ -39,7 +42,8 @@ public final class Turn {
   private Turn() {}
 
   /**
-   * Runs code on the calling thread, and then runs the actions that the code has deferred with {@link #atEnd}. In a nested call, the actions are deferred until the outermost call ends.
+   * Runs code on the calling thread, and then runs the actions that the code has deferred with
+   * {@link #atEnd}. In a nested call, the actions are deferred until the outermost call ends.
    *
    * @param work the code; not null
    */
@@ -60,7 +64,10 @@ public final class Turn {
   }
 
   /**
-   * Defers an action until the calling thread's current call to {@link #take} ends. Equal actions that are pending together run only once. If more than 5 ms have passed since {@code take()} began or since the pending actions last ran, this method runs the pending actions early. Outside {@code take()}, the action runs at once.
+   * Defers an action until the calling thread's current call to {@link #take} ends. Equal actions
+   * that are pending together run only once. If more than 5 ms have passed since {@code take()}
+   * began or since the pending actions last ran, this method runs the pending actions early.
+   * Outside {@code take()}, the action runs at once.
    *
    * @param action must not block or throw; not null
    */

@@ -10,8 +10,8 @@
  * <p>Implement {@link io.github.election4j.spi.ByteTransport}: one method sends bytes, and another
  * method receives them. No other type of this package is needed.
  *
- * <p>A transport that needs more speed, or that detects crashed peers, handles the messages
- * itself. It implements {@link io.github.election4j.spi.TransportProvider}, {@link
+ * <p>A transport that needs more speed, or that detects crashed peers, handles the messages itself.
+ * It implements {@link io.github.election4j.spi.TransportProvider}, {@link
  * io.github.election4j.spi.EnvelopeTransport} and optionally {@link
  * io.github.election4j.spi.NonBlockingTransport}, which both extend {@link
  * io.github.election4j.spi.Transport}.
@@ -20,9 +20,10 @@
  *   <li>The library passes in a {@link io.github.election4j.spi.TransportContext}, a {@link
  *       io.github.election4j.spi.RequestHandler} for incoming requests, and a {@link
  *       io.github.election4j.spi.ReplyReceiver} for each call that does not block.
- *   <li>A transport reports the identity of peers, suspected crashes and errors through {@link io.github.election4j.spi.Speaker}, {@link
- *       io.github.election4j.spi.Evidence}, {@link io.github.election4j.spi.ForeignPeerException}
- *       and {@link io.github.election4j.spi.RequestRefusedException}.
+ *   <li>A transport reports the identity of peers, suspected crashes and errors through {@link
+ *       io.github.election4j.spi.Speaker}, {@link io.github.election4j.spi.Evidence}, {@link
+ *       io.github.election4j.spi.ForeignPeerException} and {@link
+ *       io.github.election4j.spi.RequestRefusedException}.
  *   <li>{@link io.github.election4j.spi.ServedHandler} and {@link io.github.election4j.spi.Turn}
  *       are optional helpers. A provider that has settings of its own reads them from a {@link
  *       io.github.election4j.spi.PropertySource}, with the parsers of {@link

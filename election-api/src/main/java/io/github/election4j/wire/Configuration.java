@@ -31,7 +31,9 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   /** The empty configuration of a joining member, which does not even contain that member. */
   public static final Configuration NONE = new Configuration(ConfigurationId.NONE, List.of());
 
-  /** Creates an instance with the members sorted by id. Rejects duplicate ids and oversized lists. */
+  /**
+   * Creates an instance with the members sorted by id. Rejects duplicate ids and oversized lists.
+   */
   public Configuration {
     WireLimits.requireRange("number of members", members.size(), 0, WireLimits.MAX_MEMBERS);
     members = inOrder(members);

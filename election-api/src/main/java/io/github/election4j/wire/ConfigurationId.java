@@ -5,14 +5,16 @@
 package io.github.election4j.wire;
 
 /**
- * The id of a configuration, which consists of the term of the leader that wrote the configuration, and a version.
+ * The id of a configuration, which consists of the term of the leader that wrote the configuration,
+ * and a version.
  *
  * <p>Configurations are totally ordered by this pair, term first (Schultz et al., <em>Design and
  * Analysis of a Logless Dynamic Reconfiguration Protocol</em>, section 3).
  *
  * @param term the term of the leader that wrote the configuration; 0 for the first configuration,
  *     which no leader wrote
- * @param version increases with each change of the configuration; 0 only for a member without a configuration
+ * @param version increases with each change of the configuration; 0 only for a member without a
+ *     configuration
  * @since 0.1
  */
 public record ConfigurationId(long term, long version) implements Comparable<ConfigurationId> {

@@ -14,26 +14,29 @@ import io.github.election4j.internal.address.HostPort;
  * @param priority the member's rank among candidates, where a higher value is preferred; 0 makes a
  *     voter a witness, which votes and never leads
  * @param voter whether the member votes; an observer only follows the leader
- * @param identity the random number that identified the member's state directory when the member first confirmed a
- *     configuration, or one of the constants of this record
+ * @param identity the random number that identified the member's state directory when the member
+ *     first confirmed a configuration, or one of the constants of this record
  * @since 0.1
  */
 public record ConfigurationMember(
     String id, String address, int priority, boolean voter, long identity) {
 
   /**
-   * The value of {@link #identity()} for an initial member that has not confirmed a configuration yet. Until the member confirms a configuration, the priority that it states in its own messages applies.
+   * The value of {@link #identity()} for an initial member that has not confirmed a configuration
+   * yet. Until the member confirms a configuration, the priority that it states in its own messages
+   * applies.
    */
   public static final long UNKNOWN_IDENTITY = 0;
 
   /**
-   * The value of {@link #identity()} for a member that a leader has added and that has not confirmed a configuration
-   * yet.
+   * The value of {@link #identity()} for a member that a leader has added and that has not
+   * confirmed a configuration yet.
    */
   public static final long EXPECTED_IDENTITY = 1;
 
   /**
-   * The value of {@link #identity()} for every member that keeps its votes in memory. The identity of such a member therefore does not change when the member restarts and forgets its votes.
+   * The value of {@link #identity()} for every member that keeps its votes in memory. The identity
+   * of such a member therefore does not change when the member restarts and forgets its votes.
    */
   public static final long VOLATILE_IDENTITY = 2;
 
@@ -66,7 +69,8 @@ public record ConfigurationMember(
   /**
    * Returns a copy of this member with the given {@link #identity()}.
    *
-   * @param newIdentity the identity of the member's state directory when the member first confirmed a configuration
+   * @param newIdentity the identity of the member's state directory when the member first confirmed
+   *     a configuration
    * @return the member with that identity
    */
   public ConfigurationMember withIdentity(long newIdentity) {

@@ -121,7 +121,10 @@ public sealed interface ControlReply extends Reply {
     NOT_ALLOWED(1),
     /** The command was rejected, because the member is not the leader. */
     NOT_LEADER(2),
-    /** The command was started but did not finish; {@link OrderReply#detail()} states the current configuration. */
+    /**
+     * The command was started but did not finish; {@link OrderReply#detail()} states the current
+     * configuration.
+     */
     NOT_FINISHED(3),
     /** The command was rejected, because the request is invalid. */
     INVALID(4),

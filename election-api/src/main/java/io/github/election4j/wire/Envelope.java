@@ -42,7 +42,8 @@ public final class Envelope {
   }
 
   /**
-   * Returns the member id that the sender has put into this envelope. The engine compares this id with the caller that the transport reports.
+   * Returns the member id that the sender has put into this envelope. The engine compares this id
+   * with the caller that the transport reports.
    *
    * @return a member id
    */

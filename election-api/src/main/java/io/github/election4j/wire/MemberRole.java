@@ -5,15 +5,18 @@
 package io.github.election4j.wire;
 
 /**
- * The role of a member, as reported in a status reply. The constants are those of {@code io.github.election4j.Role}; the
- * codes are part of the wire format.
+ * The role of a member, as reported in a status reply. The constants are those of {@code
+ * io.github.election4j.Role}; the codes are part of the wire format.
  *
  * @since 0.1
  */
 public enum MemberRole {
   /** The member follows a leader, or waits for a leader to be elected. */
   FOLLOWER(0),
-  /** The member requests pre-votes, to find out whether it would be elected before it starts a new term. */
+  /**
+   * The member requests pre-votes, to find out whether it would be elected before it starts a new
+   * term.
+   */
   PRE_CANDIDATE(1),
   /** The member requests votes in a new term. */
   CANDIDATE(2),

@@ -39,7 +39,8 @@ public sealed interface PeerReply extends Reply {
    * The answer to {@link PeerRequest.VoteRequest}. It is sent only after the vote is durable.
    *
    * @param header granted if the candidate got the vote
-   * @param remainingPromiseNanos how much longer the voter is committed to the lease of any other leader; in nanoseconds, measured by the voter's clock at the moment of the reply
+   * @param remainingPromiseNanos how much longer the voter is committed to the lease of any other
+   *     leader; in nanoseconds, measured by the voter's clock at the moment of the reply
    * @since 0.1
    */
   record VoteReply(ReplyHeader header, long remainingPromiseNanos) implements PeerReply {
@@ -53,7 +54,8 @@ public sealed interface PeerReply extends Reply {
   /**
    * The answer to {@link PeerRequest.Heartbeat}.
    *
-   * @param header granted if the follower accepts this leader and has committed to the leader's lease
+   * @param header granted if the follower accepts this leader and has committed to the leader's
+   *     lease
    * @param configurationId the id of the configuration that the follower has stored durably
    * @since 0.1
    */

@@ -15,7 +15,8 @@ import java.util.OptionalLong;
  * @param contact the time since the other member's last message, and how long its answers take
  * @param trouble why the other member cannot help to elect a leader, as human-readable text; empty
  *     if no reason is known
- * @param useless whether votes are ignored because of the problem in {@code trouble}, although the other member responds
+ * @param useless whether votes are ignored because of the problem in {@code trouble}, although the
+ *     other member responds
  * @since 0.1
  */
 public record PeerReport(

@@ -41,13 +41,15 @@ public sealed interface PeerRequest extends Request {
   }
 
   /**
-   * A candidate's request for a vote in its term (Raft 5.2). The request also asks for a <em>promise</em>, which is the voter's commitment to the candidate's lease.
+   * A candidate's request for a vote in its term (Raft 5.2). The request also asks for a
+   * <em>promise</em>, which is the voter's commitment to the candidate's lease.
    *
    * @param header contains the term of the campaign
    * @param configuration the sender's configuration
    * @param promiseNanos how long the receiver must not help any other member become active, in
    *     nanoseconds of its own clock
-   * @param release after a hand-over, the previous leader's {@link Release}, which cancels the promises made to that leader in that leader's term
+   * @param release after a hand-over, the previous leader's {@link Release}, which cancels the
+   *     promises made to that leader in that leader's term
    * @since 0.1
    */
   record VoteRequest(
@@ -64,7 +66,8 @@ public sealed interface PeerRequest extends Request {
   }
 
   /**
-   * A leader's heartbeat (Raft 5.2). The heartbeat also asks for a <em>promise</em>, which is the receiver's commitment to the leader's lease.
+   * A leader's heartbeat (Raft 5.2). The heartbeat also asks for a <em>promise</em>, which is the
+   * receiver's commitment to the leader's lease.
    *
    * @param header contains the leader's term
    * @param promiseNanos how long the receiver must not help any other member become active, in
@@ -98,7 +101,8 @@ public sealed interface PeerRequest extends Request {
    * pre-vote (thesis 3.10).
    *
    * @param header contains the term of the earlier leader
-   * @param release the statement that the leader has given up its lease, which the successor forwards to the voters
+   * @param release the statement that the leader has given up its lease, which the successor
+   *     forwards to the voters
    * @param unfinished the target members of an unfinished membership change. If the last step of a
    *     change removes the leader, the successor performs that step
    * @since 0.1
@@ -107,7 +111,10 @@ public sealed interface PeerRequest extends Request {
       RequestHeader header, Release release, Optional<List<ConfigurationMember>> unfinished)
       implements PeerRequest {
 
-    /** Creates an instance with the members of {@code unfinished} sorted by id. Rejects duplicate ids. */
+    /**
+     * Creates an instance with the members of {@code unfinished} sorted by id. Rejects duplicate
+     * ids.
+     */
     public TimeoutNow {
       unfinished =
           unfinished.map(members -> new Configuration(ConfigurationId.NONE, members).members());
@@ -115,7 +122,8 @@ public sealed interface PeerRequest extends Request {
   }
 
   /**
-   * A leader's statement that it has permanently stopped being active in a term. The release frees the voters from their commitments to that leader's lease in that term.
+   * A leader's statement that it has permanently stopped being active in a term. The release frees
+   * the voters from their commitments to that leader's lease in that term.
    *
    * @param leader the id of that leader
    * @param term the released term

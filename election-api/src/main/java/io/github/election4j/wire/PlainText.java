@@ -53,8 +53,8 @@ public final class PlainText {
   }
 
   /**
-   * Returns whether the string contains only printable ASCII. This is a fast path that avoids the regular expressions: each message contains several strings, and most strings
-   * are plain ASCII.
+   * Returns whether the string contains only printable ASCII. This is a fast path that avoids the
+   * regular expressions: each message contains several strings, and most strings are plain ASCII.
    */
   private static boolean isPrintableAscii(String text) {
     for (int i = 0; i < text.length(); i++) {
@@ -95,7 +95,9 @@ public final class PlainText {
   }
 
   /**
-   * Quotes the text for use as one argument of a shell command that an error message suggests, so that the shell neither splits nor executes the text. The quoting follows the rules of a POSIX shell.
+   * Quotes the text for use as one argument of a shell command that an error message suggests, so
+   * that the shell neither splits nor executes the text. The quoting follows the rules of a POSIX
+   * shell.
    *
    * @param text a path, an address or another value; not null
    * @return the same as {@link #line}, but quoted if necessary; never null

@@ -36,9 +36,12 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
    *     connectivity learns of that leader
    * @param configuration the answering member's configuration, if it is newer than the
    *     configuration of the request, or if the two members have different initial members ({@link
-   *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, early pre-release versions (previews 1 to 3) forward the member list of a third member here, and the requester ignores that list
-   * @param incarnation the latest known {@linkplain Sender#incarnation() incarnation} (start counter) of the requester, if the request was refused
-   *     because it comes from an earlier incarnation
+   *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, early pre-release versions
+   *     (previews 1 to 3) forward the member list of a third member here, and the requester ignores
+   *     that list
+   * @param incarnation the latest known {@linkplain Sender#incarnation() incarnation} (start
+   *     counter) of the requester, if the request was refused because it comes from an earlier
+   *     incarnation
    * @since 0.1
    */
   public record Hints(

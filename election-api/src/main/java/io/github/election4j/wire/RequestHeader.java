@@ -9,7 +9,8 @@ package io.github.election4j.wire;
  *
  * @param sender the member that sends the request
  * @param term the sender's current term
- * @param round the sender's number for this round of requests; the number increases for as long as the sender's process runs, and the reply echoes it
+ * @param round the sender's number for this round of requests; the number increases for as long as
+ *     the sender's process runs, and the reply echoes it
  * @since 0.1
  */
 public record RequestHeader(Sender sender, long term, long round) {

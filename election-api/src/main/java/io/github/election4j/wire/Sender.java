@@ -8,7 +8,8 @@ package io.github.election4j.wire;
  * The sender of a message.
  *
  * @param id the member id of the sender
- * @param incarnation a number that increases with each start of the sender's process; messages with an outdated incarnation have no effect
+ * @param incarnation a number that increases with each start of the sender's process; messages with
+ *     an outdated incarnation have no effect
  * @param identity the random number that identifies the sender's state directory
  * @param priority the priority setting of the sender; for an initial member, this value applies
  *     until a configuration records the priority

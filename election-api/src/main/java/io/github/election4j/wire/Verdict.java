@@ -33,7 +33,8 @@ public enum Verdict {
   /** The answering member is not a voter. */
   NOT_A_VOTER(7),
   /**
-   * The message comes from an old process of the sender: the sender has restarted since, and has a higher {@link Sender#incarnation()}.
+   * The message comes from an old process of the sender: the sender has restarted since, and has a
+   * higher {@link Sender#incarnation()}.
    */
   STALE_INCARNATION(8),
   /**
@@ -44,15 +45,23 @@ public enum Verdict {
   /** The sender and the answering member were started with different lists of initial members. */
   FOUNDERS_DIFFER(10),
   /**
-   * The answering member cannot grant the request at present. This happens, for example, if that member is starting, closed or failed, has just restarted, or has found initial members with a different member list. It also happens if an older process with the sender's id may still be running.
+   * The answering member cannot grant the request at present. This happens, for example, if that
+   * member is starting, closed or failed, has just restarted, or has found initial members with a
+   * different member list. It also happens if an older process with the sender's id may still be
+   * running.
    */
   UNAVAILABLE(11),
-  /** The request contains values that a correct member would never send, so it was refused without further checks. */
+  /**
+   * The request contains values that a correct member would never send, so it was refused without
+   * further checks.
+   */
   IMPLAUSIBLE(12),
   /** The sender is a second process: an older process with the same member id is still running. */
   ANOTHER_ALIVE(13),
   /**
-   * The heartbeat was a duplicate, or arrived after a later heartbeat from the same leader. The heartbeat does not extend the follower's commitment to the lease, and the leader ignores this answer.
+   * The heartbeat was a duplicate, or arrived after a later heartbeat from the same leader. The
+   * heartbeat does not extend the follower's commitment to the lease, and the leader ignores this
+   * answer.
    */
   ALREADY_HEARD(14);
 

@@ -12,10 +12,14 @@ import java.util.Optional;
  *
  * @param ballot the term, and the vote cast in that term
  * @param configuration the newest configuration installed
- * @param longestPromiseNanos an upper bound, in nanoseconds, on the length of any promise (a commitment to a leader's lease) that may still be valid; a later record may have a lower value. A restarted member has forgotten its
- *     promises and assumes that a promise of this length is still valid
- * @param incarnation the start counter, which is at least the number of times that the member has started with this record
- * @param identity the random number that identifies this state directory; a wiped disk gets a new identity
+ * @param longestPromiseNanos an upper bound, in nanoseconds, on the length of any promise (a
+ *     commitment to a leader's lease) that may still be valid; a later record may have a lower
+ *     value. A restarted member has forgotten its promises and assumes that a promise of this
+ *     length is still valid
+ * @param incarnation the start counter, which is at least the number of times that the member has
+ *     started with this record
+ * @param identity the random number that identifies this state directory; a wiped disk gets a new
+ *     identity
  * @since 0.1
  */
 public record VoteRecord(

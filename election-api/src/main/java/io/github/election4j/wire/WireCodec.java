@@ -123,7 +123,8 @@ public final class WireCodec {
   /**
    * Decodes a message that occupies all remaining bytes of the buffer.
    *
-   * @param bytes one whole message from the position to the limit; not null. The buffer is not retained, and its position, limit and contents do not change
+   * @param bytes one whole message from the position to the limit; not null. The buffer is not
+   *     retained, and its position, limit and contents do not change
    * @return the message
    * @throws WireFormatException as {@link #decode(byte[])}
    */

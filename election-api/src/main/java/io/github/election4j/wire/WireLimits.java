@@ -34,7 +34,10 @@ public final class WireLimits {
   /** The highest term; a member refuses any higher term. */
   public static final long MAX_TERM = 1L << 62;
 
-  /** The longest lease duration that a message may ask a voter to commit to, in nanoseconds (one hour). */
+  /**
+   * The longest lease duration that a message may ask a voter to commit to, in nanoseconds (one
+   * hour).
+   */
   public static final long MAX_PROMISE_NANOS = 3_600_000_000_000L;
 
   /** The highest priority of a member; a priority of 0 makes a member a witness. */
@@ -55,8 +58,9 @@ public final class WireLimits {
   private WireLimits() {}
 
   /**
-   * Returns whether a string is a valid name of a member or a group. Messages and vote records may contain only such names. Names also appear in commands ({@code ID=HOST:PORT}), logs and certificates, so
-   * characters with a special meaning there are not allowed.
+   * Returns whether a string is a valid name of a member or a group. Messages and vote records may
+   * contain only such names. Names also appear in commands ({@code ID=HOST:PORT}), logs and
+   * certificates, so characters with a special meaning there are not allowed.
    *
    * @param name the string to check; not null
    * @return true if it follows {@link #NAME_RULE}

@@ -63,7 +63,9 @@ final class WireReader {
     return Arrays.copyOfRange(bytes, start, start + count);
   }
 
-  /** Reads a name, such as a member id. The message's constructor validates the name's characters. */
+  /**
+   * Reads a name, such as a member id. The message's constructor validates the name's characters.
+   */
   String readName(String what) throws WireFormatException {
     return readBounded(what, WireLimits.MAX_NAME_BYTES);
   }

@@ -36,7 +36,8 @@ public final class Calls {
 
     /**
      * Decodes the reply. Throws if the bytes are a refusal, or are not the reply to this call. The
-     * exception is an {@link UnsupportedOperationException} if the member does not support envelopes.
+     * exception is an {@link UnsupportedOperationException} if the member does not support
+     * envelopes.
      */
     public T decodeReply(byte[] bytes) throws IOException {
       // Safety: the call number must match, because a transport may return the late reply to an

@@ -122,7 +122,9 @@ record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Han
 
   /**
    * Returns whether a {@link StreamHandler} has been closed; called after publishing to the
-   * handler. A subclass stops writing when it is closed, unless it overrides {@code close}. The handler is considered closed if {@code isLoggable} rejects a record that the handler's level and filter accept.
+   * handler. A subclass stops writing when it is closed, unless it overrides {@code close}. The
+   * handler is considered closed if {@code isLoggable} rejects a record that the handler's level
+   * and filter accept.
    */
   private static boolean wasClosed(Handler handler, LogRecord line) {
     Filter own = handler.getFilter();

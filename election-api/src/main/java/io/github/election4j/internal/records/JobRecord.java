@@ -29,8 +29,11 @@ public record JobRecord(
   static final int MAX_SCHEDULE_LENGTH = 96;
 
   /**
-   * The name of the only record that does not belong to a job. A new leader writes this record if it is <em>in doubt</em>, which means that earlier leaders may have started ticks that are missing from the records. The record stores the start time of the new leadership, up to which the doubt applies. The record {@linkplain #isClosed is closed}, so no version of
-   * the library lists it as a job.
+   * The name of the only record that does not belong to a job. A new leader writes this record if
+   * it is <em>in doubt</em>, which means that earlier leaders may have started ticks that are
+   * missing from the records. The record stores the start time of the new leadership, up to which
+   * the doubt applies. The record {@linkplain #isClosed is closed}, so no version of the library
+   * lists it as a job.
    */
   public static final String DOUBT = "\0doubt";
 
@@ -116,7 +119,10 @@ public record JobRecord(
     return new JobRecord(name, schedule, version, plan, Optional.of(run), lastOutcome, success);
   }
 
-  /** Returns a copy of this record with the given outcome, in which the latest run, if any, is marked as ended. */
+  /**
+   * Returns a copy of this record with the given outcome, in which the latest run, if any, is
+   * marked as ended.
+   */
   public JobRecord ended(Outcome outcome, Optional<Success> newSuccess) {
     Optional<Start> ended =
         start.map(run -> new Start(run.scheduledTime, run.startTime, run.memberId, run.term, true));
@@ -136,8 +142,8 @@ public record JobRecord(
   }
 
   /**
-   * Returns whether the job's schedule uses {@code atLeastOnceWithin}. Also returns true if {@code schedule}
-   * may have been truncated, because the missing part may contain that option.
+   * Returns whether the job's schedule uses {@code atLeastOnceWithin}. Also returns true if {@code
+   * schedule} may have been truncated, because the missing part may contain that option.
    */
   public boolean mayRepeat() {
     return schedule.contains(AT_LEAST_ONCE) || schedule.length() == MAX_SCHEDULE_LENGTH;
@@ -151,7 +157,10 @@ public record JobRecord(
     return mayRepeat() && lastOutcome.equals(Optional.of(Outcome.INTERRUPTED));
   }
 
-  /** Returns whether {@code description} describes the same ticks as this record's {@code schedule}. The initial delay and {@code atLeastOnceWithin} are ignored. */
+  /**
+   * Returns whether {@code description} describes the same ticks as this record's {@code schedule}.
+   * The initial delay and {@code atLeastOnceWithin} are ignored.
+   */
   public boolean hasTicksOf(String description) {
     return schedule.startsWith(description.replaceFirst(", (after|at least once within) P.*", ""));
   }

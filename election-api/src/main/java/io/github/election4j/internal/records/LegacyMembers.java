@@ -7,12 +7,12 @@ package io.github.election4j.internal.records;
 import java.util.OptionalLong;
 
 /**
- * Tracks when a <em>legacy</em> leader was last known to be alive. A legacy leader does not keep job records, because its version
- * of the library or its transport does not support envelopes (design, section 10 rule 8). Such a
- * leader is assumed to have run all ticks up to that time.
+ * Tracks when a <em>legacy</em> leader was last known to be alive. A legacy leader does not keep
+ * job records, because its version of the library or its transport does not support envelopes
+ * (design, section 10 rule 8). Such a leader is assumed to have run all ticks up to that time.
  *
- * <p>The executor reports heartbeats and disconnections, and the other methods run on the worker that schedules
- * the jobs.
+ * <p>The executor reports heartbeats and disconnections, and the other methods run on the worker
+ * that schedules the jobs.
  */
 public final class LegacyMembers {
 
@@ -27,8 +27,8 @@ public final class LegacyMembers {
   private volatile long legacyTerm = -1;
 
   /**
-   * When the latest legacy leader was last known to be alive. This field is set when a heartbeat of a
-   * later term arrives.
+   * When the latest legacy leader was last known to be alive. This field is set when a heartbeat of
+   * a later term arrives.
    */
   private volatile OptionalLong earlierNanos = OptionalLong.empty();
 
@@ -41,7 +41,10 @@ public final class LegacyMembers {
     heardNanos = nowNanos;
   }
 
-  /** Records that the leader was still alive at {@code atNanos}, for example because the transport has received a repeat of the leader's latest heartbeat. */
+  /**
+   * Records that the leader was still alive at {@code atNanos}, for example because the transport
+   * has received a repeat of the leader's latest heartbeat.
+   */
   public void onBeat(long atNanos) {
     if (atNanos - heardNanos > 0) {
       heardNanos = atNanos;

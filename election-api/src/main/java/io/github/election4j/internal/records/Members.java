@@ -27,9 +27,10 @@ public record Members(
   }
 
   /**
-   * Returns whether {@code identity} matches the identity that the configuration records for {@code sender}. Also returns true if no identity is recorded.
-   * Safety: without TLS, anyone can claim the leader's id and learn the leader's term, but only
-   * members know the leader's identity (design, section 12 rule 1).
+   * Returns whether {@code identity} matches the identity that the configuration records for {@code
+   * sender}. Also returns true if no identity is recorded. Safety: without TLS, anyone can claim
+   * the leader's id and learn the leader's term, but only members know the leader's identity
+   * (design, section 12 rule 1).
    */
   public boolean isGenuine(String sender, long identity) {
     return identityOf(sender) == 0 || identityOf(sender) == identity;

@@ -5,8 +5,8 @@
 package io.github.election4j.internal.records;
 
 /**
- * The result of a new leader's initial read of the job records. It indicates whether the records contain all ticks that earlier leaders
- * have started.
+ * The result of a new leader's initial read of the job records. It indicates whether the records
+ * contain all ticks that earlier leaders have started.
  */
 public sealed interface ReadResult {
 
@@ -17,8 +17,8 @@ public sealed interface ReadResult {
   record InDoubt() implements ReadResult {}
 
   /**
-   * An earlier leader did not keep job records, and is assumed to have run all ticks up to the monotonic
-   * time {@code nanos}.
+   * An earlier leader did not keep job records, and is assumed to have run all ticks up to the
+   * monotonic time {@code nanos}.
    */
   record AssumedUntil(long nanos) implements ReadResult {}
 }

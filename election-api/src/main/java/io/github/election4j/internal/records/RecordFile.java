@@ -18,7 +18,10 @@ public interface RecordFile {
   /** An implementation that saves nothing, for a member without a state directory. */
   RecordFile NONE = new RecordFile() {};
 
-  /** Returns the saved records. Each later write of the file saves the records that {@code current} supplies. */
+  /**
+   * Returns the saved records. Each later write of the file saves the records that {@code current}
+   * supplies.
+   */
   default List<JobRecord> open(Supplier<Stream<JobRecord>> current) {
     return List.of();
   }

@@ -32,8 +32,9 @@ public final class RecordLeader {
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * The initial delay before a call is retried while a tick, or the initial read of the records, is waiting for the peer. The delay applies after
-   * a failed call, and after a call that was {@link PeerState#TOO_EARLY}.
+   * The initial delay before a call is retried while a tick, or the initial read of the records, is
+   * waiting for the peer. The delay applies after a failed call, and after a call that was {@link
+   * PeerState#TOO_EARLY}.
    */
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -44,21 +45,29 @@ public final class RecordLeader {
      * record that is still unread.
      */
     READING,
-    /** A tick that has started may be missing from the records, so the leader does not mark the records as complete when it sends them. */
+    /**
+     * A tick that has started may be missing from the records, so the leader does not mark the
+     * records as complete when it sends them.
+     */
     IN_DOUBT,
     /** The records are complete, so a peer that has received all of them may rely on them. */
     COMPLETE,
-    /** The leader will not claim any more ticks in this term, and sends its records marked as final. */
+    /**
+     * The leader will not claim any more ticks in this term, and sends its records marked as final.
+     */
     FLUSHING
   }
 
   /** The state of a peer, according to the result of the latest call. */
   private enum PeerState {
     RESPONSIVE,
-    /** The latest call reached the peer before this leader's first heartbeat, and is retried soon. */
+    /**
+     * The latest call reached the peer before this leader's first heartbeat, and is retried soon.
+     */
     TOO_EARLY,
     /**
-     * The latest call has failed. Until the peer replies, the leader sends it messages without records, at increasing intervals.
+     * The latest call has failed. Until the peer replies, the leader sends it messages without
+     * records, at increasing intervals.
      */
     FAILING,
     /** The peer does not support envelopes, and is not called again until it restarts. */
@@ -153,7 +162,8 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns whether the given number of other voters is a majority. This leader is added to that number if {@code withSelf} is true and the leader is a voter.
+   * Returns whether the given number of other voters is a majority. This leader is added to that
+   * number if {@code withSelf} is true and the leader is a voter.
    */
   private boolean isMajority(int others, boolean withSelf) {
     return others + (withSelf && configuration.isVoter(self) ? 1 : 0) >= configuration.quorum();
@@ -162,9 +172,10 @@ public final class RecordLeader {
   // ---- reading
 
   /**
-   * Ends the {@link Phase#READING} phase as soon as the records are certain to be complete. Otherwise the phase ends when a
-   * majority and every reachable member have answered. Members without a vote do not count towards
-   * a majority, but their records are read because they may hold the only remaining records.
+   * Ends the {@link Phase#READING} phase as soon as the records are certain to be complete.
+   * Otherwise the phase ends when a majority and every reachable member have answered. Members
+   * without a vote do not count towards a majority, but their records are read because they may
+   * hold the only remaining records.
    */
   private void tryEndRead() {
     if (!isReading() || configuration.members().isEmpty()) {
@@ -219,7 +230,8 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns whether {@code memory} describes a store that contains every claim of the previous term. Only leaders write records, so such a store is up to date.
+   * Returns whether {@code memory} describes a store that contains every claim of the previous
+   * term. Only leaders write records, so such a store is up to date.
    */
   private boolean hasPreviousTerm(Memory memory) {
     return memory.completeTerm() > 0 && memory.completeTerm() == term - 1;
@@ -229,14 +241,19 @@ public final class RecordLeader {
     return phase == Phase.READING;
   }
 
-  /** Returns the result of reading the other members' records. Call this method only after the read has ended. */
+  /**
+   * Returns the result of reading the other members' records. Call this method only after the read
+   * has ended.
+   */
   public ReadResult result() {
     return result;
   }
 
   /**
-   * If the records may be incomplete, writes the {@link JobRecord#DOUBT} record, which indicates that any tick up to {@code gained} may have started. Later leaders rely on this leader's records, so they need this information too, even for jobs that this
-   * leader has not scheduled. Call this method before any other write.
+   * If the records may be incomplete, writes the {@link JobRecord#DOUBT} record, which indicates
+   * that any tick up to {@code gained} may have started. Later leaders rely on this leader's
+   * records, so they need this information too, even for jobs that this leader has not scheduled.
+   * Call this method before any other write.
    */
   public void recordDoubt(Instant gained) {
     if (phase == Phase.IN_DOUBT) {
@@ -274,9 +291,9 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns whether a majority of the voters has stored the records up to a position. Legacy voters cannot confirm
-   * records, so they count towards the majority once every other voter has either confirmed the
-   * position or failed.
+   * Returns whether a majority of the voters has stored the records up to a position. Legacy voters
+   * cannot confirm records, so they count towards the majority once every other voter has either
+   * confirmed the position or failed.
    */
   public boolean isCommitted(long position) {
     int holding = voters(peer -> !peer.isLegacy() && peer.held >= position);
@@ -286,7 +303,9 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns a number that changes whenever the initial read of the records makes progress, or a majority confirms further records. Returns empty if neither the read nor an urgent write is waiting for the voters.
+   * Returns a number that changes whenever the initial read of the records makes progress, or a
+   * majority confirms further records. Returns empty if neither the read nor an urgent write is
+   * waiting for the voters.
    */
   OptionalLong progress() {
     if (isReading()) {
@@ -307,9 +326,10 @@ public final class RecordLeader {
   }
 
   /**
-   * Sends all records at once, marked as final, which means that this leader will not claim any more ticks in this term. The successor may then rely on these records after this leader has stopped. Returns true
-   * when a majority has confirmed the final records, or when all remaining voters are failing or
-   * are legacy members.
+   * Sends all records at once, marked as final, which means that this leader will not claim any
+   * more ticks in this term. The successor may then rely on these records after this leader has
+   * stopped. Returns true when a majority has confirmed the final records, or when all remaining
+   * voters are failing or are legacy members.
    */
   public boolean flush() {
     urgentPosition = store.position();

@@ -27,7 +27,10 @@ public record RecordMessage(
     /** A reply to {@link #READ} from a follower that has more records than fit into the reply. */
     SOME_RECORDS,
     LAST_RECORDS,
-    /** A leader sends its records. If the records need several messages, {@code memory} is set only in the last message. */
+    /**
+     * A leader sends its records. If the records need several messages, {@code memory} is set only
+     * in the last message.
+     */
     APPEND,
     /** The follower has all records of its leader up to the position {@code through}. */
     APPENDED,
@@ -37,8 +40,8 @@ public record RecordMessage(
      */
     NOT_FOLLOWING,
     /**
-     * A follower's request that the leader start replicating job records. A reply of the same kind confirms that the leader supports
-     * records.
+     * A follower's request that the leader start replicating job records. A reply of the same kind
+     * confirms that the leader supports records.
      */
     PROBE
   }
@@ -48,8 +51,9 @@ public record RecordMessage(
    *
    * @param configuration the version of the configuration in which the store last had all records
    *     of its leader
-   * @param completeTerm the latest term for which the store contains every claimed tick, because this process
-   *     was the leader of that term, or received the final records of that term's leader
+   * @param completeTerm the latest term for which the store contains every claimed tick, because
+   *     this process was the leader of that term, or received the final records of that term's
+   *     leader
    */
   public record Memory(long configuration, long completeTerm) {
 

@@ -37,8 +37,8 @@ public final class RecordStore {
   private static final int RECORD_BYTES = 600;
 
   /**
-   * How long the record of an overdue job is kept. If a deployment removes a job, a rollback within this time
-   * still finds the job's record.
+   * How long the record of an overdue job is kept. If a deployment removes a job, a rollback within
+   * this time still finds the job's record.
    */
   private static final Duration RETENTION = Duration.ofDays(1);
 
@@ -71,7 +71,9 @@ public final class RecordStore {
   }
 
   /**
-   * Loads the records from a file, and keeps that file up to date. Safety: the latest claimed ticks may be missing from the file, so the store's {@link Memory} stays empty, and the store is not regarded as complete.
+   * Loads the records from a file, and keeps that file up to date. Safety: the latest claimed ticks
+   * may be missing from the file, so the store's {@link Memory} stays empty, and the store is not
+   * regarded as complete.
    */
   public void restore(RecordFile file) {
     // The DOUBT record is not saved. A restarted member either receives that record from its

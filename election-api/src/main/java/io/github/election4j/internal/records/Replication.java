@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 
 /**
  * Replicates the job records for one member. On a follower, this class answers the leader's
- * requests. On the elected leader, it delegates to a {@link RecordLeader}. Nothing is sent until a member schedules a job. The caller reports each event, and then calls {@link #update} and {@link
+ * requests. On the elected leader, it delegates to a {@link RecordLeader}. Nothing is sent until a
+ * member schedules a job. The caller reports each event, and then calls {@link #update} and {@link
  * #poll}. Not thread-safe.
  */
 public final class Replication {
@@ -56,8 +57,8 @@ public final class Replication {
   }
 
   /**
-   * Reports that the cluster needs records, because this member has scheduled a job, or its {@code Timetable}
-   * has begun an active leadership.
+   * Reports that the cluster needs records, because this member has scheduled a job, or its {@code
+   * Timetable} has begun an active leadership.
    */
   public void onNeeded() {
     wanted = true;
@@ -68,7 +69,8 @@ public final class Replication {
   }
 
   /**
-   * Returns the {@link RecordLeader} if this member is the elected leader and has finished reading the other members' records.
+   * Returns the {@link RecordLeader} if this member is the elected leader and has finished reading
+   * the other members' records.
    */
   public Optional<RecordLeader> writer() {
     return leader.filter(own -> !own.isReading());

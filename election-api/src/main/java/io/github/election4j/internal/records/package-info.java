@@ -3,8 +3,9 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Keeps one record for each scheduled job in the memory of all members (design, section 10). The classes do not read a clock, start threads or send messages themselves. Read {@code
- * Replication} first. The package {@code internal.schedule} uses the records to decide which runs
- * start. Not part of the API.
+ * Keeps one record for each scheduled job in the memory of all members (design, section 10). The
+ * classes do not read a clock, start threads or send messages themselves. Read {@code Replication}
+ * first. The package {@code internal.schedule} uses the records to decide which runs start. Not
+ * part of the API.
  */
 package io.github.election4j.internal.records;

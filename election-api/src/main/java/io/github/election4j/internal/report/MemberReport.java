@@ -17,9 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The counters, timeouts, eligibility and cautions that a member reports to an operator. {@code PeersReply} has already been released, and can carry these values only in its map of numbers. {@link #encode} and {@link
- * #decode} convert to and from that map, so no other code depends on the keys for timeouts,
- * eligibility and cautions. Immutable.
+ * The counters, timeouts, eligibility and cautions that a member reports to an operator. {@code
+ * PeersReply} has already been released, and can carry these values only in its map of numbers.
+ * {@link #encode} and {@link #decode} convert to and from that map, so no other code depends on the
+ * keys for timeouts, eligibility and cautions. Immutable.
  */
 public final class MemberReport {
 

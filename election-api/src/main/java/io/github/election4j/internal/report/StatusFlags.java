@@ -7,10 +7,10 @@ package io.github.election4j.internal.report;
 import io.github.election4j.wire.ControlReply.StatusReply;
 
 /**
- * The flags that a health probe needs regardless of the {@code allow-admin} setting. A {@link StatusReply}
- * is the only reply that every caller can get, and that record has already been released and has no unused field. The
- * flags are therefore encoded as bits in the incarnation of the reply's sender. A member of an
- * older version sends 0 there, so all of its flags are false.
+ * The flags that a health probe needs regardless of the {@code allow-admin} setting. A {@link
+ * StatusReply} is the only reply that every caller can get, and that record has already been
+ * released and has no unused field. The flags are therefore encoded as bits in the incarnation of
+ * the reply's sender. A member of an older version sends 0 there, so all of its flags are false.
  *
  * @param stalled whether the member is a replica that will not become ready by waiting, because the
  *     cluster is full or no leader has appeared within the time that a bootstrap takes

@@ -27,7 +27,10 @@ final class DueQueue<J> {
   private final Map<J, Runnable> removals = new HashMap<>();
   private final NavigableSet<Entry<J, Instant>> byWall = newSet(Comparator.<Instant>naturalOrder());
 
-  /** The jobs that are due at a monotonic time. Times are compared by subtraction, because the monotonic clock may overflow. */
+  /**
+   * The jobs that are due at a monotonic time. Times are compared by subtraction, because the
+   * monotonic clock may overflow.
+   */
   private final NavigableSet<Entry<J, Long>> byNanos =
       newSet((one, other) -> Long.signum(one - other));
 

@@ -12,24 +12,33 @@ import java.util.OptionalLong;
 import java.util.SequencedSet;
 
 /**
- * Decides which jobs may still start during a hand-over (design, section 10 rule 7). A job starts only while a run that began before the hand-over is still in progress, and only if that run has already lasted twice as long as the job is expected to take. For example, a short polling job keeps running while the
- * hand-over waits for a long report. Runs that start during the hand-over do not enable other jobs to start,
- * so the jobs cannot prolong the hand-over indefinitely.
+ * Decides which jobs may still start during a hand-over (design, section 10 rule 7). A job starts
+ * only while a run that began before the hand-over is still in progress, and only if that run has
+ * already lasted twice as long as the job is expected to take. For example, a short polling job
+ * keeps running while the hand-over waits for a long report. Runs that start during the hand-over
+ * do not enable other jobs to start, so the jobs cannot prolong the hand-over indefinitely.
  */
 final class HandOverStarts {
 
   /**
-   * The minimum time between a tick and a hand-over to a legacy member, which is a member that does not keep job records. A legacy member assumes that all ticks up to the last heartbeat have run, so the margin must cover a heartbeat interval
-   * and clock skew.
+   * The minimum time between a tick and a hand-over to a legacy member, which is a member that does
+   * not keep job records. A legacy member assumes that all ticks up to the last heartbeat have run,
+   * so the margin must cover a heartbeat interval and clock skew.
    */
   private static final long MARGIN_NANOS = Duration.ofMillis(200).toNanos();
 
   /**
-   * The maximum length of the pause before a hand-over to a legacy member (a member without job records). The pause is long enough to wait for an imminent tick, and for {@link #MARGIN_NANOS} after that tick.
+   * The maximum length of the pause before a hand-over to a legacy member (a member without job
+   * records). The pause is long enough to wait for an imminent tick, and for {@link #MARGIN_NANOS}
+   * after that tick.
    */
   private static final long MAX_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
-  /** How long a hand-over waits for the remaining voters after a majority has confirmed the final job records. The wait is short, because an unresponsive voter delays every hand-over by this time. */
+  /**
+   * How long a hand-over waits for the remaining voters after a majority has confirmed the final
+   * job records. The wait is short, because an unresponsive voter delays every hand-over by this
+   * time.
+   */
   private static final long LAST_VOTERS_NANOS = Duration.ofMillis(30).toNanos();
 
   private final long beganNanos;
@@ -55,7 +64,8 @@ final class HandOverStarts {
   }
 
   /**
-   * Records that the hand-over is now waiting only for scheduled runs of this term. The member's tasks, calls and runs of earlier terms have ended.
+   * Records that the hand-over is now waiting only for scheduled runs of this term. The member's
+   * tasks, calls and runs of earlier terms have ended.
    */
   void onOtherWorkEnded() {
     otherWorkEnded = true;
@@ -101,7 +111,9 @@ final class HandOverStarts {
   }
 
   /**
-   * Returns the remaining time of the pause, or zero or less if no pause is in progress. During the pause, a job whose tick is less than {@link #MARGIN_NANOS} overdue may start even if no earlier run is still in progress, or the job's duration is unknown.
+   * Returns the remaining time of the pause, or zero or less if no pause is in progress. During the
+   * pause, a job whose tick is less than {@link #MARGIN_NANOS} overdue may start even if no earlier
+   * run is still in progress, or the job's duration is unknown.
    */
   long nanosLeftOfPause(Now now) {
     return pauseNanos.isEmpty()
@@ -111,7 +123,8 @@ final class HandOverStarts {
   }
 
   /**
-   * Returns zero or less if a job's previous and next ticks are far enough from now for a hand-over to a legacy member. Otherwise returns the nanoseconds after which to check again.
+   * Returns zero or less if a job's previous and next ticks are far enough from now for a hand-over
+   * to a legacy member. Otherwise returns the nanoseconds after which to check again.
    */
   static long nanosUntilClear(Ticks ticks, Now now) {
     long untilNext =
@@ -128,7 +141,9 @@ final class HandOverStarts {
   }
 
   /**
-   * Returns how much longer to wait for the other voters after a majority has confirmed the final job records. During a deployment, the members of that majority may also be shutting down, and the next leader may be a voter that has not received the records yet.
+   * Returns how much longer to wait for the other voters after a majority has confirmed the final
+   * job records. During a deployment, the members of that majority may also be shutting down, and
+   * the next leader may be a voter that has not received the records yet.
    */
   long nanosLeftForLastVoters(Now now) {
     flushedNanos = OptionalLong.of(flushedNanos.orElse(now.nanos()));

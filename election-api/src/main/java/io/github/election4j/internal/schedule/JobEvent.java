@@ -19,10 +19,14 @@ public record JobEvent(Kind kind, String job, Instant tick, String detail) {
   public enum Kind {
     /** A run of an earlier leader was interrupted, or has no recorded end. */
     UNFINISHED,
-    /** Ticks are skipped, because the leader cannot determine whether an earlier leader has already started them. */
+    /**
+     * Ticks are skipped, because the leader cannot determine whether an earlier leader has already
+     * started them.
+     */
     SKIPPED_IN_DOUBT,
     /**
-     * A tick runs because of {@code atLeastOnceWithin}, although an earlier leader may already have started that tick.
+     * A tick runs because of {@code atLeastOnceWithin}, although an earlier leader may already have
+     * started that tick.
      */
     RUN_IN_DOUBT,
     GIVEN_UP,
@@ -30,7 +34,10 @@ public record JobEvent(Kind kind, String job, Instant tick, String detail) {
     LEFT_TO_LEGACY_MEMBER,
     /** A follower's job is overdue, because the leader has not scheduled that job. */
     UNKNOWN_TO_LEADER,
-    /** The leader's schedule differs from the recorded schedule, and the job is overdue according to the leader's schedule. */
+    /**
+     * The leader's schedule differs from the recorded schedule, and the job is overdue according to
+     * the leader's schedule.
+     */
     DUE_BY_OTHER_SCHEDULE,
     OTHER_SCHEDULE,
     /** A tick did not run, because the leader has not scheduled the job. */

@@ -115,8 +115,8 @@ public final class JobNames {
   /**
    * Implements {@code Election.jobs}. Returns the jobs that this member has scheduled, and the jobs
    * of other members that have a record. If the leader has not scheduled one of this member's jobs,
-   * the result contains the next tick according to this member's schedule, so the job eventually appears as
-   * overdue.
+   * the result contains the next tick according to this member's schedule, so the job eventually
+   * appears as overdue.
    */
   public List<JobStatus> list(RecordStore store, Now now, boolean leaderKeepsRecords) {
     Map<String, JobStatus> jobs = new TreeMap<>();

@@ -18,7 +18,8 @@ public final class JobState {
   static final long NEVER = Long.MAX_VALUE;
 
   /**
-   * A run is reported as stuck only if it has taken this many times as long as the job's longest earlier run.
+   * A run is reported as stuck only if it has taken this many times as long as the job's longest
+   * earlier run.
    */
   private static final int STUCK_FACTOR = 5;
 
@@ -122,8 +123,8 @@ public final class JobState {
   }
 
   /**
-   * Returns the time after which a run is considered stuck: the job's period, or {@link #STUCK_FACTOR} times
-   * the duration of its longest earlier run, whichever is longer.
+   * Returns the time after which a run is considered stuck: the job's period, or {@link
+   * #STUCK_FACTOR} times the duration of its longest earlier run, whichever is longer.
    */
   long stuckAfterNanos(StartedRun run, Optional<JobRecord> record) {
     Duration earlier = longer(longestDuration, knownDuration(record).orElse(Duration.ZERO));
@@ -195,7 +196,9 @@ public final class JobState {
   }
 
   /**
-   * Returns the time of the job's next run, which is normally {@code next}. If the job's initial delay on this member is still in progress, the time is postponed to the end of that delay if necessary.
+   * Returns the time of the job's next run, which is normally {@code next}. If the job's initial
+   * delay on this member is still in progress, the time is postponed to the end of that delay if
+   * necessary.
    */
   Optional<Instant> afterInitialDelay(Optional<Instant> next, Now now) {
     Instant end = added(now).plus(schedule.initialDelay());

@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A simultaneous reading of the monotonic clock and the wall clock. The monotonic clock may overflow, and the wall clock may
- * be set forwards or backwards.
+ * A simultaneous reading of the monotonic clock and the wall clock. The monotonic clock may
+ * overflow, and the wall clock may be set forwards or backwards.
  */
 public record Now(long nanos, Instant wall) {
 

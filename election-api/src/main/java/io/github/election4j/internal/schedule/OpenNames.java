@@ -12,14 +12,19 @@ import java.util.stream.Stream;
 
 /**
  * Tracks which job names are in use, so that the runs of a job do not overlap. A run of a scheduled
- * job <em>owns</em> the job's name exclusively. A name that does not belong to a scheduled job can be shared by several calls of {@code runJobIfLeader}. Thread-safe.
+ * job <em>owns</em> the job's name exclusively. A name that does not belong to a scheduled job can
+ * be shared by several calls of {@code runJobIfLeader}. Thread-safe.
  *
- * <p>A run that has ended keeps its name until the timetable has processed the end of the run. Only a call of {@code runJobIfLeader} can acquire the name earlier. So the timetable starts a run only after it has processed all
- * earlier runs of that job.
+ * <p>A run that has ended keeps its name until the timetable has processed the end of the run. Only
+ * a call of {@code runJobIfLeader} can acquire the name earlier. So the timetable starts a run only
+ * after it has processed all earlier runs of that job.
  */
 public final class OpenNames {
 
-  /** The use of one job name: either {@code owner} holds the name exclusively and {@code calls} is 0, or that number of calls share the name. */
+  /**
+   * The use of one job name: either {@code owner} holds the name exclusively and {@code calls} is
+   * 0, or that number of calls share the name.
+   */
   private record Use(Optional<StartedRun> owner, int calls) {
     static Use by(StartedRun run) {
       return new Use(Optional.of(run), 0);
@@ -52,14 +57,17 @@ public final class OpenNames {
   }
 
   /**
-   * Releases the name that {@code run} owns. Has no effect if a call of {@code runJobIfLeader} has acquired the name in the meantime.
+   * Releases the name that {@code run} owns. Has no effect if a call of {@code runJobIfLeader} has
+   * acquired the name in the meantime.
    */
   void release(StartedRun run) {
     uses.remove(run.name(), Use.by(run));
   }
 
   /**
-   * Acquires shared use of a name that does not belong to a scheduled job, for a call of {@code runJobIfLeader}. Returns false if the registration of a job with that name was closed, but the job is still running.
+   * Acquires shared use of a name that does not belong to a scheduled job, for a call of {@code
+   * runJobIfLeader}. Returns false if the registration of a job with that name was closed, but the
+   * job is still running.
    */
   public boolean tryShare(String name) {
     BinaryOperator<Use> join =

@@ -22,11 +22,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Writes the start and the end of each run to the job's record, and reports the runs that earlier leaders did not finish. */
+/**
+ * Writes the start and the end of each run to the job's record, and reports the runs that earlier
+ * leaders did not finish.
+ */
 final class RunRecorder {
 
   /**
-   * A tick that has been written to the job's record. The tick's run starts only after a majority of the voters has stored that record.
+   * A tick that has been written to the job's record. The tick's run starts only after a majority
+   * of the voters has stored that record.
    */
   record Claim(StartedRun run, Ticks.Due due, long position, JobRecord before) {}
 
@@ -46,7 +50,8 @@ final class RunRecorder {
   private long deferredTerm;
 
   /**
-   * The term of the latest call of {@link #onRead}. In each term, writes must wait for that call, because they could overwrite the record of an unfinished run before the run is reported.
+   * The term of the latest call of {@link #onRead}. In each term, writes must wait for that call,
+   * because they could overwrite the record of an unfinished run before the run is reported.
    */
   private long readTerm = -1;
 
@@ -130,15 +135,16 @@ final class RunRecorder {
   }
 
   /**
-   * Restores the job's record to its state before the claim, so that the next leader can run the tick. Called if the claimed run has not started and never will.
+   * Restores the job's record to its state before the claim, so that the next leader can run the
+   * tick. Called if the claimed run has not started and never will.
    */
   void retract(Claim claim) {
     write(claim.before(), claim.run().term(), true);
   }
 
   /**
-   * Records the start of a run that was caused by a fixed delay or by {@code runJobIfLeader}. Such a run starts without waiting for its record
-   * to be replicated.
+   * Records the start of a run that was caused by a fixed delay or by {@code runJobIfLeader}. Such
+   * a run starts without waiting for its record to be replicated.
    */
   void onStarted(JobState job, StartedRun run) {
     Optional<RecordLeader> leader = leaderOf(run.term());
@@ -166,7 +172,10 @@ final class RunRecorder {
             run.cause() != Cause.DELAY);
   }
 
-  /** Records the end of a run. {@code delay} is the job's fixed delay, or empty if the job has ticks or is no longer scheduled. */
+  /**
+   * Records the end of a run. {@code delay} is the job's fixed delay, or empty if the job has ticks
+   * or is no longer scheduled.
+   */
   void onEnded(StartedRun run, Outcome outcome, Optional<Duration> delay, Now now) {
     if (deferred.containsKey(run.name()) && run.term() == deferredTerm) {
       deferred.get(run.name()).add(() -> onEnded(run, outcome, delay, now));

@@ -27,7 +27,8 @@ final class TickPlanner {
       "The run is not repeated; to have such runs repeated, give the job atLeastOnceWithin";
 
   /**
-   * The number of crashes after which a tick is no longer repeated. The job itself may cause the crashes, so without this limit it could crash one leader after another.
+   * The number of crashes after which a tick is no longer repeated. The job itself may cause the
+   * crashes, so without this limit it could crash one leader after another.
    */
   private static final int MAX_CRASHES = 3;
 
@@ -92,9 +93,9 @@ final class TickPlanner {
   }
 
   /**
-   * Returns the time up to which earlier leaders may have started ticks that are missing from the records. A time far in the
-   * future is ignored, because it comes from a wrong clock and would cause ticks to be skipped at
-   * each failover.
+   * Returns the time up to which earlier leaders may have started ticks that are missing from the
+   * records. A time far in the future is ignored, because it comes from a wrong clock and would
+   * cause ticks to be skipped at each failover.
    */
   private Instant doubtedUntil(Now now) {
     return store
@@ -156,7 +157,8 @@ final class TickPlanner {
   }
 
   /**
-   * Returns whether all leaders must skip this tick, because an earlier leader may already have started it. Such a tick must be passed to {@link #lapse} at once, because a leader that runs
+   * Returns whether all leaders must skip this tick, because an earlier leader may already have
+   * started it. Such a tick must be passed to {@link #lapse} at once, because a leader that runs
    * preview 7 ignores the {@link JobRecord#DOUBT} record.
    */
   boolean isSkipped(JobRecord record, Instant tick, Now now) {
@@ -199,8 +201,10 @@ final class TickPlanner {
   }
 
   /**
-   * Returns the time up to which ticks are treated as done, when the records do not confirm that the ticks up to {@code assumed} have run. The result is normally {@code assumed}. With {@code atLeastOnceWithin}, the
-   * result is no later than the start of the repeat window, so that a tick in that window can run.
+   * Returns the time up to which ticks are treated as done, when the records do not confirm that
+   * the ticks up to {@code assumed} have run. The result is normally {@code assumed}. With {@code
+   * atLeastOnceWithin}, the result is no later than the start of the repeat window, so that a tick
+   * in that window can run.
    */
   private static Instant unlessRepeatable(JobState job, Instant assumed, Now now) {
     return job.schedule
@@ -211,8 +215,9 @@ final class TickPlanner {
   }
 
   /**
-   * Schedules the plan's unfinished tick ({@code open}) to run again if {@code atLeastOnceWithin} requires it. Returns the plan, without that tick if the tick is abandoned. {@code isUnchanged} is true if the
-   * job's schedule is the same as in its record.
+   * Schedules the plan's unfinished tick ({@code open}) to run again if {@code atLeastOnceWithin}
+   * requires it. Returns the plan, without that tick if the tick is abandoned. {@code isUnchanged}
+   * is true if the job's schedule is the same as in its record.
    */
   private Plan repeatIfDue(JobState job, Plan plan, boolean isUnchanged, Now now) {
     if (plan.open().isEmpty()

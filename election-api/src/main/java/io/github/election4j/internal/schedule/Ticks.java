@@ -69,7 +69,10 @@ final class Ticks {
     return done.isEmpty() ? Optional.empty() : Optional.of(done.getLast().last());
   }
 
-  /** Computes the next tick. The ticks up to {@code covered} are treated as done, because another process was responsible for them. */
+  /**
+   * Computes the next tick. The ticks up to {@code covered} are treated as done, because another
+   * process was responsible for them.
+   */
   void planAfter(Instant covered, Now now) {
     pinned = false;
     Instant own = covered;
@@ -88,7 +91,8 @@ final class Ticks {
   }
 
   /**
-   * If any ticks are due at {@code wall}, selects the latest of them as the next tick. That tick then runs even if a later tick becomes due before the run starts.
+   * If any ticks are due at {@code wall}, selects the latest of them as the next tick. That tick
+   * then runs even if a later tick becomes due before the run starts.
    */
   void pinLatest(Instant wall) {
     if (next.filter(tick -> !tick.isAfter(wall)).isPresent()) {
@@ -98,8 +102,8 @@ final class Ticks {
   }
 
   /**
-   * Returns the latest tick that is due. A single run for that tick replaces the runs of all earlier missed ticks.
-   * At least one tick must be due.
+   * Returns the latest tick that is due. A single run for that tick replaces the runs of all
+   * earlier missed ticks. At least one tick must be due.
    */
   Due latestDue(Instant wall) {
     Instant tick = next.orElseThrow();

@@ -27,15 +27,16 @@ import java.util.Set;
 
 /**
  * Decides which scheduled jobs of one member start, and when (design, section 10). The caller
- * reports each event, and then calls {@link #poll}. This class does not read a clock or start threads.
- * Not thread-safe.
+ * reports each event, and then calls {@link #poll}. This class does not read a clock or start
+ * threads. Not thread-safe.
  *
  * <p>For a job with ticks, {@link TickPlanner} first finds the next tick. The job then waits in the
  * {@link DueQueue}. When the tick is due, {@link RunRecorder} <em>claims</em> the tick in the job's
- * record, and the run starts once a majority of the voters has stored that record. A job with a fixed delay needs
- * neither a plan nor a claim.
+ * record, and the run starts once a majority of the voters has stored that record. A job with a
+ * fixed delay needs neither a plan nor a claim.
  *
- * <p>The methods call the functions of the application's schedules, so they must not run on a thread that is needed to renew a lease.
+ * <p>The methods call the functions of the application's schedules, so they must not run on a
+ * thread that is needed to renew a lease.
  */
 public final class Timetable {
 
@@ -69,7 +70,10 @@ public final class Timetable {
     /** The minimum time between two batches of ticks. */
     long batchNanos();
 
-    /** Allows the hand-over to complete. Called when all runs have ended and no further run will start in this leadership. */
+    /**
+     * Allows the hand-over to complete. Called when all runs have ended and no further run will
+     * start in this leadership.
+     */
     void release();
   }
 
@@ -150,8 +154,8 @@ public final class Timetable {
   }
 
   /**
-   * Reports that the application has started a run with {@code runJobIfLeader}. {@link #onRunEnded} must be called when
-   * the run ends.
+   * Reports that the application has started a run with {@code runJobIfLeader}. {@link #onRunEnded}
+   * must be called when the run ends.
    */
   public void onCallStarted(StartedRun run) {
     infrequent.onStarted(run);
@@ -172,7 +176,9 @@ public final class Timetable {
     tenure.ifPresent(own -> own.onRunEnded(run, job, outcome, now));
   }
 
-  /** Reports that a call of {@code runJobIfLeader} was refused after it had acquired the job's name. */
+  /**
+   * Reports that a call of {@code runJobIfLeader} was refused after it had acquired the job's name.
+   */
   public void onCallRefused(StartedRun run, Now now) {
     openNames.release(run);
     tenure.ifPresent(own -> own.untrack(run));
@@ -180,7 +186,9 @@ public final class Timetable {
   }
 
   /**
-   * Reports that a call of {@code runJobIfLeader} has released a name that did not belong to a scheduled job when the call began. A job that has since been scheduled under that name may be waiting to start.
+   * Reports that a call of {@code runJobIfLeader} has released a name that did not belong to a
+   * scheduled job when the call began. A job that has since been scheduled under that name may be
+   * waiting to start.
    */
   public void onNameFreed(String name, Now now) {
     find(name).ifPresent(job -> tenure.ifPresent(own -> own.plan(job, now)));
@@ -203,7 +211,10 @@ public final class Timetable {
     private final long gainedNanos;
     private final DueQueue<JobState> queue = new DueQueue<>();
 
-    /** The claimed ticks whose records a majority has not confirmed yet, in the order in which they were written. */
+    /**
+     * The claimed ticks whose records a majority has not confirmed yet, in the order in which they
+     * were written.
+     */
     private final SequencedMap<JobState, Claim> claims = new LinkedHashMap<>();
 
     /** The runs that have started in this leadership and have not ended, oldest first. */
@@ -356,8 +367,8 @@ public final class Timetable {
     }
 
     /**
-     * Queues a job for the time at which it is due. A job is queued even while {@code runJobIfLeader} is running it,
-     * because a tick can become due meanwhile.
+     * Queues a job for the time at which it is due. A job is queued even while {@code
+     * runJobIfLeader} is running it, because a tick can become due meanwhile.
      */
     private void enqueue(JobState job, Now now) {
       if (openNames.ownerOf(job.name).filter(run -> run.cause() != Cause.CALL).isPresent()) {
@@ -384,8 +395,9 @@ public final class Timetable {
     }
 
     /**
-     * Handles a job that is due: claims its tick, starts its run, or queues the job again. Returns false if a call of {@code runJobIfLeader} is using the job's name. In that case, the job is queued again when the call
-     * ends.
+     * Handles a job that is due: claims its tick, starts its run, or queues the job again. Returns
+     * false if a call of {@code runJobIfLeader} is using the job's name. In that case, the job is
+     * queued again when the call ends.
      */
     private boolean tryBegin(JobState job, Optional<RecordLeader> leader, Now now) {
       long untilNanos = nanosUntilAllowed(job, now);
@@ -507,7 +519,9 @@ public final class Timetable {
      * Flushes the records once the hand-over has interrupted the remaining runs, because no run
      * starts after that time. Returns the time after which to call this method again.
      *
-     * <p>If a run outlasts the grace period, this leader never releases its lease. Without this flush, the next leader of a small cluster could not determine which ticks have started once this member has left.
+     * <p>If a run outlasts the grace period, this leader never releases its lease. Without this
+     * flush, the next leader of a small cluster could not determine which ticks have started once
+     * this member has left.
      */
     private long flushIfPastInterrupts(HandOverStarts ending, RecordLeader leader, Now now) {
       long untilNanos = ending.interruptNanos - now.nanos();
@@ -519,7 +533,8 @@ public final class Timetable {
     }
 
     /**
-     * Retracts the pending claims and flushes the job records. Safety: the flush marks the records as final, so no further tick may be claimed in this term.
+     * Retracts the pending claims and flushes the job records. Safety: the flush marks the records
+     * as final, so no further tick may be claimed in this term.
      */
     private boolean flush(RecordLeader leader) {
       List.copyOf(claims.keySet()).forEach(this::withdraw);

@@ -42,7 +42,8 @@ public final class AddressCache {
   private final Seconds fresh;
 
   /**
-   * How long the JDK keeps using an expired cache entry if new lookups fail. This time is added to {@link #fresh}.
+   * How long the JDK keeps using an expired cache entry if new lookups fail. This time is added to
+   * {@link #fresh}.
    */
   private final Seconds stale;
 

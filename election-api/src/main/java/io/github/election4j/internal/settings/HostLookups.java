@@ -74,7 +74,10 @@ public final class HostLookups {
     return nanoTime.getAsLong() - lookup.startNanos();
   }
 
-  /** Starts a lookup on a platform thread, because a lookup would pin the carrier of a virtual thread. */
+  /**
+   * Starts a lookup on a platform thread, because a lookup would pin the carrier of a virtual
+   * thread.
+   */
   private Lookup start(String name, List<InetAddress> previous) {
     Thread.Builder threads =
         Thread.ofPlatform()

@@ -95,8 +95,8 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Returns the entry that matches {@code host} in any spelling, and also matches {@code port} if a port is given.
-   * Returns empty unless exactly one entry matches. Does not perform a name lookup.
+   * Returns the entry that matches {@code host} in any spelling, and also matches {@code port} if a
+   * port is given. Returns empty unless exactly one entry matches. Does not perform a name lookup.
    */
   public Optional<String> onlyEntryAt(String host, Optional<String> port) {
     List<HostPort> found =
@@ -137,8 +137,9 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Validates the list again after it has passed {@link #fault}. {@code listed} is the result of the latest lookup of the list. This method does not block, so if a name in a fixed list resolves to
-   * new addresses, only the next call detects the change.
+   * Validates the list again after it has passed {@link #fault}. {@code listed} is the result of
+   * the latest lookup of the list. This method does not block, so if a name in a fixed list
+   * resolves to new addresses, only the next call detects the change.
    */
   public Optional<String> laterFault(List<Member> listed, boolean onLoopback) {
     if (!isDnsName) {

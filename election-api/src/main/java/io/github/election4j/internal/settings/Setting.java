@@ -85,8 +85,8 @@ public final class Setting {
   }
 
   /**
-   * Adds alternative property keys for this setting. The first key should be the name of the builder's method. See {@link
-   * Spellings}.
+   * Adds alternative property keys for this setting. The first key should be the name of the
+   * builder's method. See {@link Spellings}.
    */
   Setting alsoNamed(String... names) {
     otherNames.addAll(List.of(names));

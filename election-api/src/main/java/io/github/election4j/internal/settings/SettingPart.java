@@ -8,11 +8,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The parts of a setting that a configuration error can refer to, such as the address of one member. Each constant stores the key of the whole setting. The <em>subject</em> of an error is the string in
- * {@code Fault.setting()}. It identifies either one of these parts or a setting in {@link
- * Settings}. The record {@code Fault} has already been released and cannot hold an enum constant, so validation code
- * gets the subject from {@link #subject()}, and {@link #named} maps the subject back to the
- * constant.
+ * The parts of a setting that a configuration error can refer to, such as the address of one
+ * member. Each constant stores the key of the whole setting. The <em>subject</em> of an error is
+ * the string in {@code Fault.setting()}. It identifies either one of these parts or a setting in
+ * {@link Settings}. The record {@code Fault} has already been released and cannot hold an enum
+ * constant, so validation code gets the subject from {@link #subject()}, and {@link #named} maps
+ * the subject back to the constant.
  */
 public enum SettingPart {
   MEMBER_ID("member", "member id", "%1$s in %2$s"),
@@ -64,7 +65,8 @@ public enum SettingPart {
   }
 
   /**
-   * Describes this part for an error message, for example "member id in --member". {@code ofFault} is the subject of the error, and {@code name} is the user's name for the setting.
+   * Describes this part for an error message, for example "member id in --member". {@code ofFault}
+   * is the subject of the error, and {@code name} is the user's name for the setting.
    */
   public String describe(String ofFault, String name) {
     return phrase.formatted(ofFault, name);

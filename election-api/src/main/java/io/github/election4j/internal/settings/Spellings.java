@@ -31,8 +31,8 @@ public final class Spellings {
   }
 
   /**
-   * Returns the usual spellings of a name, for a property source that cannot enumerate its keys. {@code name}
-   * must be in camel case or hyphenated, and is the first element of the result.
+   * Returns the usual spellings of a name, for a property source that cannot enumerate its keys.
+   * {@code name} must be in camel case or hyphenated, and is the first element of the result.
    */
   public static Set<String> of(String name) {
     List<String> words = words(name);

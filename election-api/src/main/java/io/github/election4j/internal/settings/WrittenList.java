@@ -57,7 +57,8 @@ public final class WrittenList {
   }
 
   /**
-   * Returns a description of the expected syntax, for an error message, if an entry contains a semicolon as a separator or an unpaired quote. Otherwise returns empty.
+   * Returns a description of the expected syntax, for an error message, if an entry contains a
+   * semicolon as a separator or an unpaired quote. Otherwise returns empty.
    */
   public static Optional<String> punctuationRule(String entry) {
     if (SEMICOLON_AFTER_PORT.matcher(entry).find()) {

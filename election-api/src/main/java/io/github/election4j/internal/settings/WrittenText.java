@@ -94,7 +94,8 @@ public final class WrittenText {
   }
 
   /**
-   * Returns whether the value of a key may be a secret, because a user might enter the secret itself instead of the path of its file. Error messages must not include such a value.
+   * Returns whether the value of a key may be a secret, because a user might enter the secret
+   * itself instead of the path of its file. Error messages must not include such a value.
    */
   public static boolean mayBeSecret(String key) {
     return key.equals("tls-password") || key.equals("tls-key") || key.equals("tls-cert");

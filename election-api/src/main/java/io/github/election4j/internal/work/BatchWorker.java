@@ -65,7 +65,8 @@ final class BatchWorker {
   }
 
   /**
-   * Like {@link #submit}, but does not wake a thread if a batch will begin within {@code nanos} anyway.
+   * Like {@link #submit}, but does not wake a thread if a batch will begin within {@code nanos}
+   * anyway.
    */
   void submitWithin(long nanos, Runnable task) {
     tasks.add(task);

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Runs tasks and jobs on the threads of their callers. A call does not involve the member's executor, so it
- * has little overhead and does not wait before it starts. Thread-safe.
+ * Runs tasks and jobs on the threads of their callers. A call does not involve the member's
+ * executor, so it has little overhead and does not wait before it starts. Thread-safe.
  */
 public final class CallTrigger {
 
@@ -165,7 +165,10 @@ public final class CallTrigger {
     /** The group of runs that determines the grace period of this call. */
     private final Group group;
 
-    /** The run's group before this call. An enclosing run moves back to this group when the call ends. */
+    /**
+     * The run's group before this call. An enclosing run moves back to this group when the call
+     * ends.
+     */
     private final Group groupBefore;
 
     /** The caller's thread, or empty if this call is part of an enclosing run. */

@@ -15,14 +15,17 @@ import java.util.stream.Stream;
 /**
  * Interrupts the thread of a run at most once, and never after {@link #leave}.
  *
- * <p>Runs of different elections can be nested on one thread, which has only one interrupt flag. So when an inner run ends, it leaves the flag set if an enclosing run was interrupted in the meantime.
+ * <p>Runs of different elections can be nested on one thread, which has only one interrupt flag. So
+ * when an inner run ends, it leaves the flag set if an enclosing run was interrupted in the
+ * meantime.
  */
 abstract class InterruptibleThread implements TaskLauncher.RunThread {
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * How many times {@link #awaitInterrupt} checks whether the interrupt has been delivered. It then checks up to {@link #MAX_NOTICE_POLLS} times whether the task has cleared the interrupt flag.
+   * How many times {@link #awaitInterrupt} checks whether the interrupt has been delivered. It then
+   * checks up to {@link #MAX_NOTICE_POLLS} times whether the task has cleared the interrupt flag.
    */
   private static final int MAX_DELIVERY_POLLS = 1_000;
 
@@ -34,7 +37,10 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
 
   private final Leadership run;
 
-  /** The run's thread. {@link #enter} completes this future, which delivers any interrupt that was requested before the run started. */
+  /**
+   * The run's thread. {@link #enter} completes this future, which delivers any interrupt that was
+   * requested before the run started.
+   */
   private final CompletableFuture<Thread> entered = new CompletableFuture<>();
 
   /** Set by {@link #interrupt} or by {@link #leave}, whichever is called first. */

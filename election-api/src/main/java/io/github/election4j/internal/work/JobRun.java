@@ -32,7 +32,8 @@ public record JobRun(Run run, StartedRun started) implements ScheduledRun {
 
   /**
    * Returns whether the job uses {@code atLeastOnceWithin} and may have stopped early because of a
-   * hand-over. Called just after the job has returned or thrown. Such a run is recorded as interrupted, so that the next leader can repeat it.
+   * hand-over. Called just after the job has returned or thrown. Such a run is recorded as
+   * interrupted, so that the next leader can repeat it.
    */
   public boolean isLeftOpen(boolean hasThrown) {
     return started.mayRepeat() && run.hasStoppedForHandOver(hasThrown);

@@ -49,8 +49,8 @@ public final class LeaderWork {
   private final RecordKeeper records;
 
   /**
-   * Creates an instance. {@code jobGrace} is the grace period of scheduled runs, and {@code taskGrace} is the grace
-   * period of all other runs.
+   * Creates an instance. {@code jobGrace} is the grace period of scheduled runs, and {@code
+   * taskGrace} is the grace period of all other runs.
    */
   public LeaderWork(WorkHost host, TaskLauncher launcher, Duration taskGrace, Duration jobGrace) {
     registry = new RunRegistry(host, launcher, taskGrace, jobGrace);
@@ -143,7 +143,8 @@ public final class LeaderWork {
   }
 
   /**
-   * Returns whether a task or job is running, or a scheduled job may start. A run that has exceeded its grace period is ignored.
+   * Returns whether a task or job is running, or a scheduled job may start. A run that has exceeded
+   * its grace period is ignored.
    */
   public boolean isWorking() {
     return registry.groups().anyMatch(Group::isWorking);
@@ -204,21 +205,25 @@ public final class LeaderWork {
     records.onPeerRestarted(id);
   }
 
-  /** Returns the tracker to which the host reports the heartbeats and the departure of other leaders. */
+  /**
+   * Returns the tracker to which the host reports the heartbeats and the departure of other
+   * leaders.
+   */
   public LegacyMembers legacy() {
     return records.legacy;
   }
 
   /**
-   * Immediately interrupts the runs that a hand-over is waiting for, and prevents further runs from starting.
-   * Returns whether there were any such runs.
+   * Immediately interrupts the runs that a hand-over is waiting for, and prevents further runs from
+   * starting. Returns whether there were any such runs.
    */
   public boolean endGrace() {
     return registry.interruptEnding();
   }
 
   /**
-   * Requests a call of {@link WorkHost#onWorkEnded} when the runs up to {@code term} have ended or exceeded their grace period. Called after the lease of that term was given up.
+   * Requests a call of {@link WorkHost#onWorkEnded} when the runs up to {@code term} have ended or
+   * exceeded their grace period. Called after the lease of that term was given up.
    */
   public void reportEndOf(long term) {
     registry.reportEndOf(term);

@@ -23,7 +23,10 @@ interface NameUse {
 
   default void onStarted(Run run) {}
 
-  /** Reports that the call has ended. {@code hasStopped} is the result of {@link Run#hasStoppedForHandOver}. */
+  /**
+   * Reports that the call has ended. {@code hasStopped} is the result of {@link
+   * Run#hasStoppedForHandOver}.
+   */
   default void onEnded(JobStatus.Outcome outcome, boolean hasStopped) {
     onRefused();
   }

@@ -33,7 +33,10 @@ final class Outcomes {
    */
   private static final int MAX_LOGGED_RUNS = 500;
 
-  /** The outcome of a call. If a job was interrupted, {@code cutShort} is the exception to throw to the job's caller. */
+  /**
+   * The outcome of a call. If a job was interrupted, {@code cutShort} is the exception to throw to
+   * the job's caller.
+   */
   record Result(Outcome outcome, Optional<JobCutShortException> cutShort) {}
 
   /**
@@ -255,7 +258,8 @@ final class Outcomes {
   }
 
   /**
-   * Removes the failures of a job that will not run again, so that the job is no longer reported as failing.
+   * Removes the failures of a job that will not run again, so that the job is no longer reported as
+   * failing.
    */
   void forgetJob(String name) {
     failedJobs.remove(Optional.of(name));

@@ -61,7 +61,8 @@ final class RecordKeeper {
     void onFirstUse();
 
     /**
-     * If this member's leadership has ended, retracts its claims on ticks that have not started, before another leader can read the records. Called on the worker.
+     * If this member's leadership has ended, retracts its claims on ticks that have not started,
+     * before another leader can read the records. Called on the worker.
      */
     void beforeUpdate(Now now);
   }

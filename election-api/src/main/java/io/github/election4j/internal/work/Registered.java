@@ -39,8 +39,8 @@ abstract class Registered implements Registration {
     void onReturned(Run run, Optional<Throwable> thrown);
 
     /**
-     * Called on any thread at the end of a run that was started by {@link #launch}. This may happen before
-     * {@code launch} returns.
+     * Called on any thread at the end of a run that was started by {@link #launch}. This may happen
+     * before {@code launch} returns.
      */
     void onEnded(Run run);
   }

@@ -32,16 +32,18 @@ final class Run implements Leadership {
   /** The group whose grace period applies. Only the run's thread changes it. */
   private volatile Group group;
 
-  /**
-   * The number of nested jobs that are in progress. Only
-   * the run's thread writes this field.
-   */
+  /** The number of nested jobs that are in progress. Only the run's thread writes this field. */
   private volatile int jobs;
 
-  /** The name of the outermost job in progress. This field keeps its value after that job has ended. */
+  /**
+   * The name of the outermost job in progress. This field keeps its value after that job has ended.
+   */
   private volatile String jobName = "";
 
-  /** The names of the nested jobs that are in progress. Confined to the run's thread once that thread has started. */
+  /**
+   * The names of the nested jobs that are in progress. Confined to the run's thread once that
+   * thread has started.
+   */
   private final List<String> openJobs = new ArrayList<>(1);
 
   private volatile boolean foundInvalid;
@@ -109,9 +111,9 @@ final class Run implements Leadership {
   }
 
   /**
-   * Records that this run enters a job, and returns whether the job may start. {@link #leaveJob} must be called in either case,
-   * unless the run ends with the job. A nested job may start during a hand-over, because the outer
-   * job would otherwise finish without the nested job's work.
+   * Records that this run enters a job, and returns whether the job may start. {@link #leaveJob}
+   * must be called in either case, unless the run ends with the job. A nested job may start during
+   * a hand-over, because the outer job would otherwise finish without the nested job's work.
    */
   @SuppressWarnings("NonAtomicVolatileUpdate") // One thread writes jobs.
   boolean enterJob(String name) {
@@ -161,7 +163,9 @@ final class Run implements Leadership {
   }
 
   /**
-   * Returns whether the job may have stopped early because of a hand-over. This is the case if {@link #isHandingOver} has returned true to the job. It is also the case if the job has thrown an exception during the hand-over, because the application may be shutting down.
+   * Returns whether the job may have stopped early because of a hand-over. This is the case if
+   * {@link #isHandingOver} has returned true to the job. It is also the case if the job has thrown
+   * an exception during the hand-over, because the application may be shutting down.
    */
   boolean hasStoppedForHandOver(boolean hasThrown) {
     return foundHandOver || (hasThrown && leadership.isHandingOver());
@@ -189,7 +193,9 @@ final class Run implements Leadership {
   }
 
   /**
-   * Returns whether {@code thrown} counts as a failure of the task. An exception is not a failure if the end of the leadership may have caused it, because an interrupt makes I/O operations throw.
+   * Returns whether {@code thrown} counts as a failure of the task. An exception is not a failure
+   * if the end of the leadership may have caused it, because an interrupt makes I/O operations
+   * throw.
    */
   boolean isFailure(Throwable thrown) {
     if (thrown instanceof InterruptedException || thrown instanceof JobCutShortException) {
@@ -226,11 +232,13 @@ final class Run implements Leadership {
   }
 
   /**
-   * Moves this run to another group of its term, so that the grace period of that group applies to the run. Has no effect if {@code target} no longer accepts runs. Only the run's thread may call
+   * Moves this run to another group of its term, so that the grace period of that group applies to
+   * the run. Has no effect if {@code target} no longer accepts runs. Only the run's thread may call
    * this method.
    *
    * <p>Safety: the run leaves its group only after {@code target} has accepted it under the same
-   * conditions as a new run. So the run is always in a group, and the member always waits for the run before releasing its lease.
+   * conditions as a new run. So the run is always in a group, and the member always waits for the
+   * run before releasing its lease.
    */
   void moveTo(Group target) {
     Group source = group;

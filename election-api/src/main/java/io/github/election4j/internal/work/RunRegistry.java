@@ -29,14 +29,17 @@ import java.util.stream.Stream;
  * Tracks every run that has not ended, interrupts the runs when their leadership ends, and notifies
  * the host when the lease may be released.
  *
- * <p><b>Why no run starts after the lease is released</b> (design, section 4 rule 17, Grace). A thread that
- * starts a run first registers it and <em>then</em> reads the lease, in {@link Group#tryRegister}.
- * The member first publishes the end of its lease and <em>then</em> looks for runs, in {@link
- * #reportIfDecided}. The lease and {@link Group#size} are volatile. So either the member finds the
- * run and waits for it, or the thread finds that the lease has ended and does not start the run.
+ * <p><b>Why no run starts after the lease is released</b> (design, section 4 rule 17, Grace). A
+ * thread that starts a run first registers it and <em>then</em> reads the lease, in {@link
+ * Group#tryRegister}. The member first publishes the end of its lease and <em>then</em> looks for
+ * runs, in {@link #reportIfDecided}. The lease and {@link Group#size} are volatile. So either the
+ * member finds the run and waits for it, or the thread finds that the lease has ended and does not
+ * start the run.
  *
- * <p>Scheduled runs also start during a hand-over, but only while their scheduler has a <em>hold</em>, which prevents the member from releasing its lease. The same argument applies: a thread registers its run and then reads the hold, and
- * {@link #reportIfDecided} reads the hold and then looks for runs.
+ * <p>Scheduled runs also start during a hand-over, but only while their scheduler has a
+ * <em>hold</em>, which prevents the member from releasing its lease. The same argument applies: a
+ * thread registers its run and then reads the hold, and {@link #reportIfDecided} reads the hold and
+ * then looks for runs.
  *
  * <p>A release also waits for the runs of earlier terms, because a member may lead again while such
  * a run ignores its interrupt (design, section 4 rule 8, Hand-over).
@@ -62,7 +65,9 @@ final class RunRegistry {
   private static final long BLOCKED_INTERRUPT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
-   * The owner of a hold, which delays the release of the lease so that scheduled runs can start during a hand-over. The methods report the progress of the hand-over, and are called in the executor.
+   * The owner of a hold, which delays the release of the lease so that scheduled runs can start
+   * during a hand-over. The methods report the progress of the hand-over, and are called in the
+   * executor.
    */
   interface Holder {
 
@@ -145,7 +150,8 @@ final class RunRegistry {
 
   /**
    * Must be called after each change of the lease other than a renewal. This method checks all
-   * groups, because a lease can become valid merely through the passing of time. A call of {@code runIfLeader} can therefore run in a leadership that the executor has not reported yet.
+   * groups, because a lease can become valid merely through the passing of time. A call of {@code
+   * runIfLeader} can therefore run in a leadership that the executor has not reported yet.
    */
   void onLeaseChanged() {
     for (Group group : groups.values()) {
@@ -155,7 +161,10 @@ final class RunRegistry {
     }
   }
 
-  /** Immediately interrupts the runs that are within their grace period, and returns whether there were any such runs. */
+  /**
+   * Immediately interrupts the runs that are within their grace period, and returns whether there
+   * were any such runs.
+   */
   boolean interruptEnding() {
     boolean any = groups().anyMatch(group -> group.phase == Phase.IN_GRACE && group.hasRuns());
     groups.values().forEach(Group::interruptAll);
@@ -257,7 +266,10 @@ final class RunRegistry {
       return phase == Phase.INTERRUPTED || phase == Phase.OVERRAN;
     }
 
-    /** Returns whether the hold on the lease is still in place, and this member is either active or handing over. */
+    /**
+     * Returns whether the hold on the lease is still in place, and this member is either active or
+     * handing over.
+     */
     boolean isHeld() {
       return (leadership.isValid() || leadership.isHandingOver()) && holder.isPresent();
     }
@@ -293,7 +305,10 @@ final class RunRegistry {
       return hasOverrun() && hasRuns();
     }
 
-    /** Returns whether a scheduled run may still start, or a run is in progress and has not exceeded its grace period. */
+    /**
+     * Returns whether a scheduled run may still start, or a run is in progress and has not exceeded
+     * its grace period.
+     */
     boolean isWorking() {
       // The hold is read before the runs, so that a run that starts meanwhile is not missed.
       return (holder.isPresent() && mayStart()) || (hasRuns() && !hasOverrun());
@@ -309,7 +324,10 @@ final class RunRegistry {
 
     // ---- in the executor
 
-    /** Takes the hold, which prevents the member from releasing its lease. The hold lasts until {@link #releaseHold} is called, or at most until the grace period ends. */
+    /**
+     * Takes the hold, which prevents the member from releasing its lease. The hold lasts until
+     * {@link #releaseHold} is called, or at most until the grace period ends.
+     */
     void hold(Holder taker) {
       holder = Optional.of(taker);
     }

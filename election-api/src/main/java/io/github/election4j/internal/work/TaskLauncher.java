@@ -53,8 +53,8 @@ public interface TaskLauncher {
   interface RunThread {
 
     /**
-     * Interrupts the thread. An interrupt closes any NIO channel that the run is using, so this method
-     * may block if a disk hangs.
+     * Interrupts the thread. An interrupt closes any NIO channel that the run is using, so this
+     * method may block if a disk hangs.
      */
     void interrupt();
 

@@ -84,7 +84,10 @@ final class TaskTrigger {
     private final boolean onlyOnce;
     private final Optional<Backoff> backoff;
 
-    /** Whether the task's {@link OnFailure} policy keeps the member from leading until {@link #delay} has elapsed. */
+    /**
+     * Whether the task's {@link OnFailure} policy keeps the member from leading until {@link
+     * #delay} has elapsed.
+     */
     private volatile boolean resigned;
 
     /** The failure of the latest run. The run's thread writes it, and the executor reads it. */

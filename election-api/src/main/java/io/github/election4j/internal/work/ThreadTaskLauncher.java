@@ -28,7 +28,10 @@ import java.util.concurrent.TimeoutException;
  */
 public final class ThreadTaskLauncher implements TaskLauncher {
 
-  /** Creates the launcher's threads. An implementation may track the threads, so that it can wait for them to terminate when the election is closed. */
+  /**
+   * Creates the launcher's threads. An implementation may track the threads, so that it can wait
+   * for them to terminate when the election is closed.
+   */
   public interface Threads {
 
     /** An unstarted thread for the application's code, with the context of the calling thread. */
@@ -84,7 +87,9 @@ public final class ThreadTaskLauncher implements TaskLauncher {
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   /**
-   * The thread for the next run. Empty from the start of a run until the run's thread has constructed the thread for the following run, and empty if the run's thread could not be started.
+   * The thread for the next run. Empty from the start of a run until the run's thread has
+   * constructed the thread for the following run, and empty if the run's thread could not be
+   * started.
    */
   private volatile Optional<Unstarted> next = Optional.empty();
 

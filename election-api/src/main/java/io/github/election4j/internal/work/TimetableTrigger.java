@@ -27,8 +27,9 @@ import java.util.Optional;
 /**
  * Starts the runs that the {@link Timetable} chooses.
  *
- * <p>The timetable calls functions of the application, and a thousand runs may start at once. So the timetable is confined to {@link #worker}, which is not involved in renewing the lease, and the executor only
- * sends events to that worker. The {@link RecordKeeper} uses the same worker.
+ * <p>The timetable calls functions of the application, and a thousand runs may start at once. So
+ * the timetable is confined to {@link #worker}, which is not involved in renewing the lease, and
+ * the executor only sends events to that worker. The {@link RecordKeeper} uses the same worker.
  */
 final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listener {
 
@@ -45,8 +46,8 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   private final BatchWorker worker;
 
   /**
-   * The latest leadership, until {@link #holdIfLeading} has taken the hold for that leadership. Only the executor writes this
-   * field.
+   * The latest leadership, until {@link #holdIfLeading} has taken the hold for that leadership.
+   * Only the executor writes this field.
    */
   private volatile Optional<Gain> unheld = Optional.empty();
 
@@ -90,7 +91,9 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   }
 
   /**
-   * Acquires a job name for a call. Calls can share a name that does not belong to a scheduled job. Returns empty if the name is in use and either the existing run or this call belongs to a scheduled job, or if a tick of the job is waiting to start.
+   * Acquires a job name for a call. Calls can share a name that does not belong to a scheduled job.
+   * Returns empty if the name is in use and either the existing run or this call belongs to a
+   * scheduled job, or if a tick of the job is waiting to start.
    */
   Optional<NameUse> tryUse(String name, long term) {
     Optional<JobState> job = names.find(name);
@@ -160,8 +163,10 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   }
 
   /**
-   * If job records are in use, takes the hold for the current leadership, so that a hand-over waits for the timetable. Even a leader without jobs
-   * must keep the records of other members' jobs up to date. If no member has a scheduled job, the leader does not take the hold, so its hand-over does not wait for the worker.
+   * If job records are in use, takes the hold for the current leadership, so that a hand-over waits
+   * for the timetable. Even a leader without jobs must keep the records of other members' jobs up
+   * to date. If no member has a scheduled job, the leader does not take the hold, so its hand-over
+   * does not wait for the worker.
    */
   private void holdIfLeading() {
     Optional<Gain> gain = unheld.filter(latest -> host.holdsLease(latest.leadership().term()));
@@ -324,7 +329,10 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     }
   }
 
-  /** A call of {@code runJobIfLeader} with the name of a scheduled job. The call is treated as a run of that job. */
+  /**
+   * A call of {@code runJobIfLeader} with the name of a scheduled job. The call is treated as a run
+   * of that job.
+   */
   private final class RunByHand implements NameUse {
     private final StartedRun started;
 

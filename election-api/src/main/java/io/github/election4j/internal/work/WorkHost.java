@@ -37,13 +37,18 @@ public interface WorkHost {
   Now now();
 
   /**
-   * The minimum time between two batches of ticks, which is 1 ms for each 500 jobs. If the ticks of 10,000 jobs are spread evenly, sending a message and waking a thread for each tick would double the leader's CPU time.
+   * The minimum time between two batches of ticks, which is 1 ms for each 500 jobs. If the ticks of
+   * 10,000 jobs are spread evenly, sending a message and waking a thread for each tick would double
+   * the leader's CPU time.
    */
   default long batchNanos(int jobs) {
     return Duration.ofMillis(jobs / 500).toNanos();
   }
 
-  /** Returns the earliest time of a tick that may run. Earlier ticks are skipped, even with {@code atLeastOnceWithin}. */
+  /**
+   * Returns the earliest time of a tick that may run. Earlier ticks are skipped, even with {@code
+   * atLeastOnceWithin}.
+   */
   default Instant earliestTick() {
     return Instant.MIN;
   }
