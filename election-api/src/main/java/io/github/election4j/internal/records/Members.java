@@ -9,8 +9,7 @@ import io.github.election4j.wire.ConfigurationMember;
 import java.util.Optional;
 
 /**
- * A snapshot of a member's view of its cluster. {@code leader} is the elected leader, which may be
- * inactive.
+ * A snapshot of the cluster as one member sees it. {@code leader} is the elected leader, which is not necessarily active.
  */
 public record Members(
     String self, long term, Optional<String> leader, Configuration configuration) {

@@ -5,7 +5,7 @@
 package io.github.election4j.internal.records;
 
 /**
- * The result of a new leader's initial read of the job records. It indicates whether the records
+ * The result of a new leader's initial read of the job records. The result indicates whether the records
  * contain all ticks that earlier leaders have started.
  */
 public sealed interface ReadResult {

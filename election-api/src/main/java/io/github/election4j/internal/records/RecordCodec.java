@@ -27,10 +27,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Encodes a {@link RecordMessage} as an {@link Envelope}, and decodes it. {@link #KINDS} defines
- * the kind of the envelope. The field types below are those of the manual's protocol page, except
- * that {@code text} uses the modified UTF-8 of {@link java.io.DataInput}. A time is a long of
- * seconds since 1970 and an int of nanoseconds.
+ * Encodes a {@link RecordMessage} as an {@link Envelope}, and decodes such envelopes. {@link #KINDS} defines the envelope's kind code. The field types below are defined on the manual's protocol page, except
+ * that {@code text} uses the modified UTF-8 of {@link java.io.DataInput}. A time is encoded as the seconds since 1970 (a long), followed by the nanoseconds (an int).
  *
  * <pre>
  * Body     identity, term, after, through, memory.configuration, memory.completeTerm: long each;
@@ -39,7 +37,7 @@ import java.util.Optional;
  *          next, open: optional time; crashes: byte; optional Start;
  *          lastOutcome: optional byte, see OUTCOMES; optional Success
  * Start    scheduledTime, startTime: time; memberId: text; term: long; ended: flag
- * Success  end: time; duration: long of nanoseconds
+ * Success  end: time; duration: long, in nanoseconds
  * </pre>
  */
 public final class RecordCodec {
@@ -51,7 +49,7 @@ public final class RecordCodec {
    */
   public static final int MAX_RECORDS_BYTES = 16 * 1_024;
 
-  /** The number of bytes in a body before the first record. */
+  /** The number of bytes in an envelope's body before the first record. */
   private static final int BODY_HEADER_BYTES = 50;
 
   /**
@@ -59,7 +57,7 @@ public final class RecordCodec {
    */
   private static final int FIXED_BYTES = 128;
 
-  /** The kinds of messages. A kind's index in this list, plus 1, is its code in the envelope. */
+  /** The message kinds. Each kind is encoded in the envelope as its index in this list plus 1. */
   private static final List<Kind> KINDS =
       List.of(
           Kind.READ,
@@ -70,12 +68,12 @@ public final class RecordCodec {
           Kind.NOT_FOLLOWING,
           Kind.PROBE);
 
-  /** The outcomes of runs. The index in this list is the code on the wire. */
+  /** The possible outcomes of a run. Each outcome is encoded as its index in this list. */
   private static final List<Outcome> OUTCOMES =
       List.of(Outcome.SUCCEEDED, Outcome.FAILED, Outcome.INTERRUPTED, Outcome.UNKNOWN);
 
   /**
-   * The limit of a time, in seconds before or after 1970. It is the range of {@code LocalDate}
+   * The largest number of seconds before or after 1970 that can be encoded. The limit is the range of {@code LocalDate}
    * minus a margin, so that applying a time zone or adding a duration does not overflow.
    */
   private static final long MAX_SECONDS = 31_000_000_000_000_000L;
@@ -106,7 +104,7 @@ public final class RecordCodec {
     return sizeOf(record) + WireLimits.MAX_NAME_BYTES;
   }
 
-  /** Returns an upper bound of the encoded size of a record, in bytes. */
+  /** Returns an upper bound on a record's encoded size, in bytes. */
   static int sizeOf(JobRecord record) {
     int member = record.start().map(run -> run.memberId().length()).orElse(0);
     return FIXED_BYTES + sizeOf(record.name()) + sizeOf(record.schedule()) + member;
@@ -151,7 +149,7 @@ public final class RecordCodec {
         Math.clamp(time.getEpochSecond(), -MAX_SECONDS, MAX_SECONDS), time.getNano());
   }
 
-  /** Writes one record, for an envelope or a file. */
+  /** Encodes one record for use in an envelope or a file. */
   public static void write(DataOutputStream out, JobRecord record) throws IOException {
     Writer<Instant> time =
         instant -> {
@@ -201,8 +199,7 @@ public final class RecordCodec {
   }
 
   /**
-   * Decodes a message. Throws {@link UnsupportedOperationException} if the kind of the envelope is
-   * unknown, because a later version of the library may send further kinds.
+   * Decodes a message. Throws {@link UnsupportedOperationException} if the envelope's kind is unknown, which can happen because a later library version may add new kinds.
    */
   public static RecordMessage decode(Envelope envelope) throws IOException {
     if (envelope.kind() < 1 || envelope.kind() > KINDS.size()) {

@@ -7,10 +7,9 @@ package io.github.election4j.internal.records;
 import java.util.List;
 
 /**
- * A request or reply about records. Each member numbers the changes of its {@link RecordStore}, and
- * a message carries the records whose <em>positions</em> lie in a range of those numbers.
+ * A request or reply in the replication of job records. Each member numbers the changes to its {@link RecordStore} consecutively, and the number of a record's latest change is the record's <em>position</em>. A message carries the records in a range of positions.
  *
- * @param term the term of the leader
+ * @param term the leader's term
  * @param after where the range begins, exclusive
  * @param through where the range ends, inclusive
  * @param memory how complete the sender's store is
@@ -21,22 +20,21 @@ public record RecordMessage(
   /** The kind of a message. {@link RecordCodec} defines the codes on the wire. */
   public enum Kind {
     /**
-     * A new leader asks for the records of a follower, starting after the position {@code after}.
+     * A new leader's request for a follower's records, starting after the position {@code after}.
      */
     READ,
     /** A reply to {@link #READ} from a follower that has more records than fit into the reply. */
     SOME_RECORDS,
     LAST_RECORDS,
     /**
-     * A leader sends its records. If the records need several messages, {@code memory} is set only
+     * A request that carries the leader's records. If the records span several messages, {@code memory} is set only
      * in the last message.
      */
     APPEND,
-    /** The follower has all records of its leader up to the position {@code through}. */
+    /** A reply to {@link #APPEND}: the follower has all of the leader's records up to the position {@code through}. */
     APPENDED,
     /**
-     * A refusal: the receiver of the request does not, or does not yet, follow the sender in the
-     * request's term.
+     * A refusal: the receiver does not recognize the sender as its leader in the request's term, or does not do so yet.
      */
     NOT_FOLLOWING,
     /**
@@ -49,8 +47,7 @@ public record RecordMessage(
   /**
    * Describes how complete a store is. Both values are 0 in a new process.
    *
-   * @param configuration the version of the configuration in which the store last had all records
-   *     of its leader
+   * @param configuration the configuration version that was current when the store last contained all of the leader's records
    * @param completeTerm the latest term for which the store contains every claimed tick, because
    *     this process was the leader of that term, or received the final records of that term's
    *     leader

@@ -14,8 +14,7 @@ import java.util.function.Consumer;
 
 /**
  * Replicates the job records for one member. On a follower, this class answers the leader's
- * requests. On the elected leader, it delegates to a {@link RecordLeader}. Nothing is sent until a
- * member schedules a job. The caller reports each event, and then calls {@link #update} and {@link
+ * requests. On the elected leader, it delegates to a {@link RecordLeader}. Nothing is sent until some member of the cluster schedules a job. The caller reports each event, and then calls {@link #update} and {@link
  * #poll}. Not thread-safe.
  */
 public final class Replication {
@@ -35,7 +34,7 @@ public final class Replication {
   private boolean wanted;
   private boolean hasFollowed;
 
-  /** This member's identity in its latest configuration, or 0. */
+  /** This member's identity according to the latest configuration, or 0 if none is recorded. */
   private long identity;
 
   private boolean hasLeader;
@@ -57,8 +56,7 @@ public final class Replication {
   }
 
   /**
-   * Reports that the cluster needs records, because this member has scheduled a job, or its {@code
-   * Timetable} has begun an active leadership.
+   * Reports that job records must be replicated, because this member has scheduled a job, or has become the active leader and started its {@code Timetable}.
    */
   public void onNeeded() {
     wanted = true;
@@ -76,12 +74,12 @@ public final class Replication {
     return leader.filter(own -> !own.isReading());
   }
 
-  /** Returns {@link RecordLeader#progress}, or empty unless this member is the elected leader. */
+  /** Returns {@link RecordLeader#progress}, or empty if this member is not the elected leader. */
   public OptionalLong progress() {
     return leader.map(RecordLeader::progress).orElse(OptionalLong.empty());
   }
 
-  /** Returns whether this member follows a leader that has sent it all records. */
+  /** Returns whether this member is a follower and has received all of the current leader's records. */
   public boolean isCaughtUp() {
     return hasLeader && isCaughtUp;
   }
@@ -129,9 +127,8 @@ public final class Replication {
       wanted |= members.configuration().names(sender);
       return RecordMessage.of(Kind.PROBE, request.term(), 0);
     }
-    // Safety: terms only increase. So once a member has answered a new leader's READ, it rejects
-    // every APPEND from an earlier leader. Otherwise the earlier leader could start a tick that the
-    // new leader has not seen. A READ is accepted before the new leader's first heartbeat, because
+    // Safety: terms only increase. So a member that has answered a new leader's READ rejects
+    // every APPEND from an earlier leader. Otherwise the earlier leader could start a tick that is missing from the new leader's records. A READ is accepted before the new leader's first heartbeat, because
     // a previous leader that is shutting down may never receive that heartbeat.
     boolean mayAsk =
         request.kind() == Kind.READ
@@ -167,7 +164,7 @@ public final class Replication {
   }
 
   /**
-   * Records the end of a run after this member's leadership in {@code ledTerm} has ended. A later
+   * Stores an update to a job's record, such as the end of a run, after this member has stopped leading in {@code ledTerm}. A later
    * leader's record of the same job takes precedence.
    */
   public void writeLate(JobRecord record, long ledTerm) {
@@ -202,8 +199,7 @@ public final class Replication {
   }
 
   /**
-   * Finds out whether the leader of one term keeps records. A follower must ask, because a leader
-   * that supports records sends none until they are needed.
+   * Determines whether the leader of one term keeps job records. A follower has to send a request, because even a leader that supports records does not send any until they are needed.
    */
   private final class Probe implements RecordCall.Receiver {
 

@@ -17,8 +17,7 @@ import java.util.TreeSet;
 
 /**
  * A queue of jobs, ordered by the time at which each job is due. Adding or removing a job takes
- * logarithmic time. Ticks are ordered by the wall clock and delays by the monotonic clock, so a
- * change of the offset between the two clocks does not reorder the entries.
+ * logarithmic time. Ticks are ordered by the wall clock and delays by the monotonic clock, so the entries need no reordering when the offset between the two clocks changes.
  */
 final class DueQueue<J> {
 
@@ -63,7 +62,7 @@ final class DueQueue<J> {
     }
   }
 
-  /** Keeps all ticks from becoming due before the monotonic time {@code nanos}. */
+  /** Prevents any tick from becoming due before the monotonic time {@code nanos}. */
   void pauseTicksUntil(long nanos) {
     ticksPausedUntil = OptionalLong.of(nanos);
   }

@@ -23,14 +23,13 @@ final class InfrequentRuns {
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * Limits the number of logged runs. Otherwise 10,000 jobs with the same tick would overflow the
-   * log's queue, which would then drop warnings.
+   * Limits the number of logged runs. Otherwise 10,000 jobs with the same tick would overflow the log queue and cause warnings to be dropped.
    */
   private static final int MAX_RUNS_PER_SECOND = 200;
 
   private final RunLog log;
 
-  /** The runs under way whose start was logged. */
+  /** The runs in progress whose start was logged. */
   private final Set<StartedRun> logged = new HashSet<>();
 
   private long second;

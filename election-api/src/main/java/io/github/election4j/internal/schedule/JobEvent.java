@@ -7,17 +7,16 @@ package io.github.election4j.internal.schedule;
 import java.time.Instant;
 
 /**
- * An event of a job that is reported to the operator. {@link #text} is written to the log, and the
- * simulation's checker reads the components.
+ * A job event that is reported to the operator. The result of {@link #text} is written to the log, and the simulation tests inspect the record components.
  *
- * @param tick the tick that the event is about, or the first of several
+ * @param tick the tick that the event is about, or the first tick if the event concerns several
  * @param detail the part of the log message that follows the job's quoted name
  */
 public record JobEvent(Kind kind, String job, Instant tick, String detail) {
 
-  /** The type of an event, which also determines its log level. */
+  /** The type of an event, which also determines the log level. */
   public enum Kind {
-    /** A run of an earlier leader was interrupted, or has no recorded end. */
+    /** A run that an earlier leader started was interrupted, or has no recorded end. */
     UNFINISHED,
     /**
      * Ticks are skipped, because the leader cannot determine whether an earlier leader has already
@@ -51,7 +50,7 @@ public record JobEvent(Kind kind, String job, Instant tick, String detail) {
     ENDED;
 
     /**
-     * Returns whether this kind is logged as a warning. All such kinds must be declared before
+     * Returns whether this kind is logged as a warning. All warning kinds must be declared before
      * {@link #OTHER_SCHEDULE}.
      */
     public boolean isWarning() {

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Holds the scheduled jobs of one election by name, and validates each new job. Thread-safe. */
+/** Holds one member's scheduled jobs by name, and validates each new job. Thread-safe. */
 public final class JobNames {
 
   private static final int MAX_JOBS = 10_000;
@@ -38,8 +38,7 @@ public final class JobNames {
   }
 
   /**
-   * Validates a new job and reserves its name. This method calls the function of the job's
-   * schedule, which is application code.
+   * Validates a new job and reserves its name. This method evaluates the job's schedule, which may run application code.
    */
   public JobState add(String name, Schedule schedule, Now added, Predicate<StartedRun> starter) {
     Instant now = added.wall();
@@ -113,8 +112,7 @@ public final class JobNames {
   }
 
   /**
-   * Implements {@code Election.jobs}. Returns the jobs that this member has scheduled, and the jobs
-   * of other members that have a record. If the leader has not scheduled one of this member's jobs,
+   * Implements {@code Election.jobs}. Returns the jobs that this member has scheduled, and any other jobs for which this member holds a record. If the leader has not scheduled one of this member's jobs,
    * the result contains the next tick according to this member's schedule, so the job eventually
    * appears as overdue.
    */

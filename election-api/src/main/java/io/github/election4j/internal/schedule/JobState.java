@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
-/** The state of one registration of a job in this process, which determines when the job is due. */
+/** The local state of one job registration. This state determines when the job is due. */
 public final class JobState {
 
   static final long NEVER = Long.MAX_VALUE;
@@ -35,22 +35,19 @@ public final class JobState {
   final Instant earliestTick;
 
   /**
-   * Starts a run, and returns false if the run cannot start. If the run starts, {@link
-   * Timetable#onRunEnded} must be called when it ends.
+   * Starts a run, or returns false if the run cannot start. {@link Timetable#onRunEnded} must be called when a started run ends.
    */
   final Predicate<StartedRun> starter;
 
   /**
-   * Whether a tick is waiting for a call of {@code runJobIfLeader} to end. Further calls are
-   * refused meanwhile, because they could starve the tick.
+   * Whether a tick is waiting for a call of {@code runJobIfLeader} to end. While the tick waits, new calls are refused, because they could starve the tick.
    */
   volatile boolean isTickWaiting;
 
   private final long addedNanos;
 
   /**
-   * When the latest run ended, which is when a fixed delay begins. Empty until a run of this
-   * leadership has ended.
+   * When the latest run ended, which is when a fixed delay begins. Empty until a run has ended in the current leadership.
    */
   private OptionalLong endedNanos = OptionalLong.empty();
 
@@ -59,7 +56,7 @@ public final class JobState {
 
   private Duration longestDuration = Duration.ZERO;
 
-  /** How long to wait before retrying if the schedule's function throws again. */
+  /** How long to wait before retrying if the schedule function throws again. */
   private Duration retryDelay = FIRST_RETRY;
 
   private boolean scheduleFailed;
@@ -124,7 +121,7 @@ public final class JobState {
 
   /**
    * Returns the time after which a run is considered stuck: the job's period, or {@link
-   * #STUCK_FACTOR} times the duration of its longest earlier run, whichever is longer.
+   * #STUCK_FACTOR} times the duration of the job's longest earlier run, whichever is longer.
    */
   long stuckAfterNanos(StartedRun run, Optional<JobRecord> record) {
     Duration earlier = longer(longestDuration, knownDuration(record).orElse(Duration.ZERO));
@@ -136,7 +133,7 @@ public final class JobState {
   }
 
   /**
-   * Records a failure of the schedule's function, and returns the delay after which the job is
+   * Records that the schedule function has thrown, and returns the delay after which the job is
    * planned again. The delay doubles with each failure, and is reset when a run starts.
    */
   Duration onScheduleFailed() {
@@ -150,7 +147,7 @@ public final class JobState {
     return scheduleFailed;
   }
 
-  /** Records that the job was planned, and returns whether its schedule had failed before. */
+  /** Records that the job's next tick has been computed. Returns true if the schedule function had thrown on the previous attempt. */
   boolean onPlanned() {
     boolean recovered = scheduleFailed;
     scheduleFailed = false;
@@ -168,8 +165,7 @@ public final class JobState {
   }
 
   /**
-   * Returns the time until both the initial delay and the fixed delay have passed, or zero or less
-   * if they already have.
+   * Returns the time until both the initial delay and the fixed delay have elapsed. The result is zero or less if both have already elapsed.
    */
   long nanosUntilReady(Now now) {
     long untilNanos = schedule.initialDelay().toNanos() - (now.nanos() - addedNanos);
@@ -196,9 +192,7 @@ public final class JobState {
   }
 
   /**
-   * Returns the time of the job's next run, which is normally {@code next}. If the job's initial
-   * delay on this member is still in progress, the time is postponed to the end of that delay if
-   * necessary.
+   * Returns the time of the job's next run, which is normally {@code next}. If the job's initial delay on this member has not elapsed yet, the result is no earlier than the end of the initial delay.
    */
   Optional<Instant> afterInitialDelay(Optional<Instant> next, Now now) {
     Instant end = added(now).plus(schedule.initialDelay());

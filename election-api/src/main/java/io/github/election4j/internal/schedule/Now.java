@@ -16,14 +16,14 @@ public record Now(long nanos, Instant wall) {
 
   /**
    * Converts a monotonic time to a wall-clock time. Uses the current offset between the clocks,
-   * even if the wall clock has been set since {@code atNanos}.
+   * even if the wall clock has been adjusted since {@code atNanos}.
    */
   Instant wallAt(long atNanos) {
     return wall.plusNanos(atNanos - nanos);
   }
 
   /**
-   * Returns the nanoseconds until {@code time}, which are negative for a time in the past. The
+   * Returns the number of nanoseconds until {@code time}, which is negative if {@code time} is in the past. The
    * result saturates instead of overflowing.
    */
   long nanosUntil(Instant time) {

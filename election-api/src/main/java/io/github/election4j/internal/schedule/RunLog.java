@@ -6,7 +6,7 @@ package io.github.election4j.internal.schedule;
 
 import java.time.Duration;
 
-/** Receives the events of jobs that must be reported to the operator. */
+/** Receives the job events that must be reported to the operator. */
 public interface RunLog {
 
   void report(JobEvent event);
@@ -15,7 +15,7 @@ public interface RunLog {
   void onStuck(StartedRun run, Duration taken);
 
   /**
-   * Reports that the function of the job's schedule has thrown an exception. The function is called
+   * Reports that the job's schedule function has thrown an exception. The function is called
    * again after {@code delay}.
    */
   void onScheduleFailed(String name, Throwable failure, Duration delay);

@@ -11,11 +11,11 @@ import java.util.function.Supplier;
 /** One run of a scheduled job in this process. Instances are compared by identity. */
 public final class StartedRun {
 
-  /** What has caused a run. */
+  /** The reason why a run started. */
   public enum Cause {
     TICK,
     DELAY,
-    /** A call of {@code runJobIfLeader} with the name of the job. */
+    /** A call of {@code runJobIfLeader} with the job's name. */
     CALL
   }
 
@@ -36,15 +36,13 @@ public final class StartedRun {
   }
 
   /**
-   * Moves the monotonic start time to {@code nanos}, because the run has waited for its record to
-   * be replicated. The wall-clock start time is unchanged, because it identifies the run in that
-   * record.
+   * Moves the monotonic start time to {@code nanos}, to exclude the time spent waiting for the job's record to be replicated. The wall-clock start time is unchanged, because the record identifies the run by that time.
    */
   void delayUntil(long nanos) {
     started = new Now(nanos, started.wall());
   }
 
-  /** Sets the supplier of the stack trace of the run's thread. May be called from any thread. */
+  /** Sets the function that returns the current stack trace of the run's thread. May be called from any thread. */
   public void attach(Supplier<List<StackTraceElement>> ofThread) {
     stack = ofThread;
   }
@@ -54,8 +52,7 @@ public final class StartedRun {
   }
 
   /**
-   * Marks this run as ended. Must be called after the end of the run has been queued for the
-   * timetable. May be called from any thread.
+   * Marks this run as ended. Must be called after the task that reports the end to the {@link Timetable} has been queued. May be called from any thread.
    */
   public void markEnded() {
     ended = true;
@@ -75,8 +72,7 @@ public final class StartedRun {
   }
 
   /**
-   * Returns a sentence for the log, without a full stop, that describes whether this run is
-   * repeated if it does not finish.
+   * Returns a sentence for the log, without a full stop, that states whether this run will be repeated if it does not finish.
    */
   public String describeRepetition() {
     if (cause == Cause.DELAY) {

@@ -17,19 +17,19 @@ import java.util.Optional;
  *
  * <p>Storing only the latest tick would be simpler, but a job would then stop for a year if the
  * wall clock had once been a year ahead. So the completed ticks are stored as ranges, and a new
- * {@link Span} begins whenever the wall clock is set.
+ * {@link Span} begins whenever the wall clock jumps.
  */
 final class Ticks {
 
   /**
    * If the offset between the wall clock and the monotonic clock changes by more than this amount,
-   * the wall clock is assumed to have been set.
+   * the wall clock is assumed to have been set to a different time.
    */
   static final Duration MAX_SLEW = Duration.ofMinutes(1);
 
   private static final int MAX_SPANS = 64;
 
-  /** The ticks from {@code first} to {@code last} are done. {@code last} ran at {@code ranAt}. */
+  /** The ticks from {@code first} to {@code last} are done. {@code ranAt} is the time at which the tick {@code last} ran. */
   private record Span(Instant first, Instant last, Now ranAt) {
 
     boolean contains(Instant tick) {
@@ -52,7 +52,7 @@ final class Ticks {
 
   private Optional<Instant> next = Optional.empty();
 
-  /** Whether {@link #next} runs even if a later tick is due by then. */
+  /** Whether the tick {@link #next} must run even if a later tick becomes due before the run starts. */
   private boolean pinned;
 
   Ticks(Schedule schedule) {
@@ -85,14 +85,13 @@ final class Ticks {
     next = firstAfter(own.isAfter(covered) ? own : covered);
   }
 
-  /** Makes {@code tick} the next tick, even if it has already run in this process. */
+  /** Makes {@code tick} the next tick, even if that tick has already run in this process. */
   void repeat(Instant tick) {
     next = Optional.of(tick);
   }
 
   /**
-   * If any ticks are due at {@code wall}, selects the latest of them as the next tick. That tick
-   * then runs even if a later tick becomes due before the run starts.
+   * If any ticks are due at {@code wall}, selects the latest of them as the next tick. The selected tick runs even if a later tick becomes due before the run starts.
    */
   void pinLatest(Instant wall) {
     if (next.filter(tick -> !tick.isAfter(wall)).isPresent()) {
@@ -129,7 +128,7 @@ final class Ticks {
 
   /**
    * Finds a tick shortly before {@code wall}, by searching backwards in doubling steps. A forward
-   * search from {@code first} would take millions of calls after the clock was set ahead by a year.
+   * search from {@code first} could evaluate the schedule millions of times if the clock has been set ahead by a year.
    */
   private Instant recentTick(Instant first, Instant wall) {
     for (long millis = 1; wall.minusMillis(millis).isAfter(first); millis *= 2) {

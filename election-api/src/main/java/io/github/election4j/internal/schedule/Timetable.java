@@ -26,7 +26,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * Decides which scheduled jobs of one member start, and when (design, section 10). The caller
+ * Decides which of a member's scheduled jobs start, and when (design, section 10). The caller
  * reports each event, and then calls {@link #poll}. This class does not read a clock or start
  * threads. Not thread-safe.
  *
@@ -35,17 +35,16 @@ import java.util.Set;
  * record, and the run starts once a majority of the voters has stored that record. A job with a
  * fixed delay needs neither a plan nor a claim.
  *
- * <p>The methods call the functions of the application's schedules, so they must not run on a
+ * <p>The methods evaluate schedules, which may run application code, so they must not be called on a
  * thread that is needed to renew a lease.
  */
 public final class Timetable {
 
-  /** A leader polls at least this often, so that it notices when the wall clock is set. */
+  /** The longest time between two calls of {@link #poll} on a leader, so that a jump of the wall clock is detected. */
   private static final long MAX_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * A read or a write of the job records is considered stalled after this time without progress. A
-   * temporary problem would have ended by then, through a timeout or the loss of the lease.
+   * A read or a write of the job records is considered stalled after this time without progress. By then, a temporary problem would already have caused a timeout or the loss of the lease.
    */
   private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -58,7 +57,7 @@ public final class Timetable {
   /** The minimum time that a run must have taken before it is reported as stuck. */
   public static final long MIN_STUCK_NANOS = Duration.ofSeconds(20).toNanos();
 
-  /** Carries out the timetable's decisions. Its methods must not call back into the timetable. */
+  /** Carries out the timetable's decisions. A runner must not call back into the timetable. */
   public interface Runner extends RunLog {
 
     /**
@@ -133,7 +132,7 @@ public final class Timetable {
     openNames.owners().filter(run -> run.term() == term).forEach(begun::track);
   }
 
-  /** Begins a hand-over, which interrupts the remaining runs at {@code interruptNanos}. */
+  /** Begins a hand-over. Any runs that are still in progress at {@code interruptNanos} will be interrupted. */
   public void beginHandOver(long nowNanos, long interruptNanos) {
     tenure.ifPresent(
         own -> {
@@ -147,7 +146,7 @@ public final class Timetable {
     tenure.flatMap(own -> own.handOver).ifPresent(HandOverStarts::onOtherWorkEnded);
   }
 
-  /** Ends the leadership, if there is one. No run starts until the next call of {@link #lead}. */
+  /** Stops scheduling jobs for the current leadership, if any. No run starts until the next call of {@link #lead}. */
   public void stop(Now now) {
     tenure.ifPresent(own -> own.end(now));
     tenure = Optional.empty();
@@ -177,7 +176,7 @@ public final class Timetable {
   }
 
   /**
-   * Reports that a call of {@code runJobIfLeader} was refused after it had acquired the job's name.
+   * Reports that a call of {@code runJobIfLeader} had acquired the job's name, but was not allowed to start.
    */
   public void onCallRefused(StartedRun run, Now now) {
     openNames.release(run);
@@ -195,7 +194,7 @@ public final class Timetable {
   }
 
   /**
-   * Starts the runs that are due, and returns the maximum time until the next call, in nanoseconds.
+   * Starts the runs that are due, and returns the nanoseconds until this method must be called again.
    */
   public long poll(Now now) {
     if (tenure.isPresent()) {
@@ -212,8 +211,7 @@ public final class Timetable {
     private final DueQueue<JobState> queue = new DueQueue<>();
 
     /**
-     * The claimed ticks whose records a majority has not confirmed yet, in the order in which they
-     * were written.
+     * The claimed ticks that a majority has not confirmed yet, oldest claim first.
      */
     private final SequencedMap<JobState, Claim> claims = new LinkedHashMap<>();
 
@@ -224,19 +222,17 @@ public final class Timetable {
     private final DueQueue<StartedRun> watched = new DueQueue<>();
 
     /**
-     * The names of the jobs that have a record but were not scheduled on this leader when it read
-     * the records, ordered by their next ticks.
+     * The names of the jobs that appear in the records but that this leader had not scheduled when the records were read. The queue is ordered by each job's next tick.
      */
     private final DueQueue<String> lacking = new DueQueue<>();
 
-    /** Empty until the records are read. */
+    /** Empty until this leader has read the other members' job records. */
     private Optional<TickPlanner> planner = Optional.empty();
 
     private Optional<HandOverStarts> handOver = Optional.empty();
 
     /**
-     * The latest value of {@link Replication#progress}, which last changed at {@link
-     * #progressNanos}.
+     * The latest result of {@link Replication#progress}. {@link #progressNanos} is the time at which the result last changed.
      */
     private OptionalLong progress = OptionalLong.empty();
 
@@ -325,8 +321,7 @@ public final class Timetable {
       for (JobState job : jobs.values()) {
         plan(job, now);
         if (job.nanosUntilReady(now) <= 0 && openNames.ownerOf(job.name).isEmpty()) {
-          // A tick that became due while the records were being read belongs to this leadership, so
-          // it must not replace a tick that was missed earlier.
+          // A tick that became due while the records were being read belongs to this leadership, and must not replace a tick that was missed earlier.
           callSchedule(
               job,
               now,
@@ -367,8 +362,7 @@ public final class Timetable {
     }
 
     /**
-     * Queues a job for the time at which it is due. A job is queued even while {@code
-     * runJobIfLeader} is running it, because a tick can become due meanwhile.
+     * Adds a job to the queue with its next due time. The job is queued even while a call of {@code runJobIfLeader} is running the job, because a tick can become due during the call.
      */
     private void enqueue(JobState job, Now now) {
       if (openNames.ownerOf(job.name).filter(run -> run.cause() != Cause.CALL).isPresent()) {
@@ -382,7 +376,7 @@ public final class Timetable {
       }
     }
 
-    /** Takes a job out of the queue, and retracts its claim. */
+    /** Removes a job from the queue, and retracts the job's pending claim on a tick, if any. */
     void withdraw(JobState job) {
       queue.remove(job);
       job.isTickWaiting = false;
@@ -444,8 +438,7 @@ public final class Timetable {
     }
 
     private void startClaimed(JobState job, Claim claim, Now now) {
-      // A hand-over may have begun since the claim. If any voter does not keep job records, start
-      // the run anyway, because that voter would not run the tick as the next leader.
+      // A hand-over may have begun since the claim. If any voter does not keep job records, start the run anyway, because that voter would skip the tick if it became the next leader.
       long untilNanos = hasLegacyVoter ? 0 : nanosUntilAllowed(job, now);
       claim.run().delayUntil(now.nanos());
       if (untilNanos <= 0 && tryStart(claim.run(), now)) {
@@ -509,19 +502,15 @@ public final class Timetable {
         enqueue(job, now);
       }
       if (interrupted && run.mayRepeat() && run.term() == term && job.equals(run.job)) {
-        // Delay the repetition. A run whose thread cannot be started ends at once, so repeating it
-        // immediately would cause a busy loop.
+        // Delay the repetition. A run whose thread cannot be started ends at once, so an immediate repetition would cause a busy loop.
         retryAfter(job, REPEAT_RETRY_NANOS, now);
       }
     }
 
     /**
-     * Flushes the records once the hand-over has interrupted the remaining runs, because no run
-     * starts after that time. Returns the time after which to call this method again.
+     * Flushes the records once the hand-over has interrupted the remaining runs, because no run starts after that time. Returns the nanoseconds until this method must be called again.
      *
-     * <p>If a run outlasts the grace period, this leader never releases its lease. Without this
-     * flush, the next leader of a small cluster could not determine which ticks have started once
-     * this member has left.
+     * <p>If a run outlasts the grace period, this leader never releases its lease. Without this flush, the next leader of a small cluster would be unable to determine, after this member has left, which ticks have started.
      */
     private long flushIfPastInterrupts(HandOverStarts ending, RecordLeader leader, Now now) {
       long untilNanos = ending.interruptNanos - now.nanos();
@@ -542,8 +531,7 @@ public final class Timetable {
     }
 
     /**
-     * Lets the hand-over complete once the records are flushed. Returns the time after which to
-     * call this method again.
+     * Lets the hand-over complete once the records are flushed. Returns the nanoseconds until this method must be called again.
      */
     private long releaseIfComplete(HandOverStarts ending, RecordLeader leader, Now now) {
       if (hasLegacyVoter) {
@@ -600,7 +588,7 @@ public final class Timetable {
     }
 
     /**
-     * Runs code that calls the function of the job's schedule. If the function throws, the other
+     * Runs {@code call}, which invokes the job's schedule function. If the function throws, the other
      * jobs continue, and this job is tried again after a delay.
      */
     private void callSchedule(JobState job, Now now, Runnable call) {

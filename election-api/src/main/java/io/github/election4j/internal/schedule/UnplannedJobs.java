@@ -12,21 +12,20 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Logs a warning on a follower, once for each job that is overdue because the leader has not
- * scheduled it.
+ * Logs a warning on a follower, once for each job that is overdue because the leader has not scheduled the job.
  */
 final class UnplannedJobs {
 
   /**
    * The time between two scans. A job is reported only if it is overdue in two consecutive scans,
-   * which gives a new leader this much time to plan the job.
+   * so a new leader has at least one scan interval in which to plan the job's next tick.
    */
   private static final long SCAN_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final RecordStore store;
   private final RunLog log;
 
-  /** Maps each job without a plan to the number of consecutive scans in which it was overdue. */
+  /** For each job whose next tick the leader has not planned, the number of consecutive scans in which the job was overdue. */
   private Map<JobState, Integer> overdue = Map.of();
 
   private OptionalLong scannedNanos = OptionalLong.empty();
@@ -38,7 +37,7 @@ final class UnplannedJobs {
 
   /**
    * Scans the jobs if a scan is due, and returns the time until the next scan. Returns {@link
-   * JobState#NEVER} if the leader has planned all jobs.
+   * JobState#NEVER} if the leader has planned the next tick of every job.
    */
   long poll(Collection<JobState> jobs, Now now) {
     if (scannedNanos.isPresent() && now.nanos() - scannedNanos.getAsLong() < SCAN_NANOS) {
