@@ -17,8 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Runs tasks and jobs on the threads of their callers. A call does not involve the member's
- * executor, so it has little overhead and does not wait before it starts. Thread-safe.
+ * Runs tasks and jobs on the calling thread, for {@code runIfLeader} and {@code runJobIfLeader}. These calls bypass the member's executor, so they have little overhead and start without delay. Thread-safe.
  */
 public final class CallTrigger {
 
@@ -96,7 +95,7 @@ public final class CallTrigger {
     if (job.isPresent() && refusesJob(current, enclosing)) {
       return Optional.empty();
     }
-    // A job may call runJobIfLeader with its own name. That call is part of the same run.
+    // A job may call runJobIfLeader with the job's own name. The nested call is part of the same run.
     Optional<String> newName =
         job.filter(name -> registry.currentRuns().noneMatch(run -> run.isInJob(name)));
     Optional<NameUse> use =
@@ -111,8 +110,7 @@ public final class CallTrigger {
     try {
       Group group = registry.groupOf(current, use.get().isScheduled());
       // A call that is nested in an uninterrupted run becomes part of that run. With a separate
-      // run, the thread would be interrupted twice, and the second interrupt would disturb the
-      // cleanup that follows the first.
+      // run, the thread would be interrupted twice, and the second interrupt would disturb the cleanup after the first interrupt.
       call =
           Optional.of(
               enclosing.stream()
@@ -134,7 +132,7 @@ public final class CallTrigger {
   }
 
   /**
-   * Returns whether a job must be refused. This is checked before the call acquires the job's name,
+   * Returns whether a job must be refused. The check comes before the job's name is acquired,
    * because releasing the name creates work for the timetable.
    */
   private boolean refusesJob(Leadership current, List<Run> enclosing) {
@@ -143,9 +141,7 @@ public final class CallTrigger {
   }
 
   /**
-   * Refuses new jobs from now on. The hand-over may begin some time after {@code Election.close}
-   * was called. If a job started in between, the timeout of {@code close} would shorten the job's
-   * grace period.
+   * Refuses new jobs from now on. There can be a delay between the call of {@code Election.close} and the start of the hand-over. If a job were to start in between, the close timeout would cut the job's grace period short.
    */
   public void onCloseBegun() {
     closing = true;
@@ -166,8 +162,7 @@ public final class CallTrigger {
     private final Group group;
 
     /**
-     * The run's group before this call. An enclosing run moves back to this group when the call
-     * ends.
+     * The group that {@link #run} belonged to before this call. If this call is nested in an enclosing run, the run moves back to this group when the call ends.
      */
     private final Group groupBefore;
 
@@ -202,7 +197,7 @@ public final class CallTrigger {
     }
 
     /**
-     * Reports the outcome and closes the call. Only the first call of this method has an effect.
+     * Reports the outcome and closes this {@code Call}. Invoking this method again has no effect.
      */
     public void end(Optional<Throwable> thrown) {
       if (closed) {
@@ -215,7 +210,7 @@ public final class CallTrigger {
         outcome = result.outcome();
         cutShort = result.cutShort();
       } finally {
-        // Report the end before close(), so that the timetable receives it before a hand-over
+        // Report the end before close(), so that the timetable is notified before a hand-over
         // completes.
         use.onEnded(outcome, run.hasStoppedForHandOver(thrown.isPresent()));
         close();
@@ -230,8 +225,7 @@ public final class CallTrigger {
     }
 
     /**
-     * Interrupts the task that encloses this job again. A {@link Run} is interrupted only once, so
-     * if the job has consumed that interrupt, the task could otherwise block forever.
+     * Passes the run's interrupt on to the task that called this job. A {@link Run} is interrupted only once, so without this method the task could block forever after the job has consumed the interrupt.
      */
     private void passOnInterrupt() {
       if (borrowed.isEmpty() && run.isInterrupted()) {

@@ -13,19 +13,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Interrupts the thread of a run at most once, and never after {@link #leave}.
+ * Interrupts a run's thread at most once, and never after {@link #leave}.
  *
- * <p>Runs of different elections can be nested on one thread, which has only one interrupt flag. So
- * when an inner run ends, it leaves the flag set if an enclosing run was interrupted in the
- * meantime.
+ * <p>Runs that belong to different {@code Election} instances can be nested on one thread, and the thread has only one interrupt flag. So if an enclosing run is interrupted during an inner run, the flag stays set when the inner run ends.
  */
 abstract class InterruptibleThread implements TaskLauncher.RunThread {
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * How many times {@link #awaitInterrupt} checks whether the interrupt has been delivered. It then
-   * checks up to {@link #MAX_NOTICE_POLLS} times whether the task has cleared the interrupt flag.
+   * The maximum number of times that {@link #awaitInterrupt} checks whether the interrupt has been delivered. After delivery, the method checks up to {@link #MAX_NOTICE_POLLS} times whether the task has cleared the interrupt flag.
    */
   private static final int MAX_DELIVERY_POLLS = 1_000;
 
@@ -38,8 +35,7 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
   private final Leadership run;
 
   /**
-   * The run's thread. {@link #enter} completes this future, which delivers any interrupt that was
-   * requested before the run started.
+   * The run's thread. {@link #enter} completes this future, and any interrupt that was requested before the run started is delivered at that point.
    */
   private final CompletableFuture<Thread> entered = new CompletableFuture<>();
 
@@ -100,7 +96,7 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
     }
     boolean wasSet = Thread.interrupted();
     // Check the enclosing runs after clearing the flag. If an enclosing run is interrupted after
-    // this check, its interrupt sets the flag again.
+    // this check, that interrupt sets the flag again.
     List<InterruptibleThread> heirs =
         uninterruptedAtEntry.stream().filter(each -> each.claimed.get()).toList();
     for (InterruptibleThread heir : heirs) {
@@ -141,8 +137,7 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
     return entered.isDone() && entered.join().isInterrupted();
   }
 
-  // This method polls, because a CPU-bound task may never check its interrupt flag. It counts the
-  // polls instead of measuring time, so that a pause of the whole process does not end the wait.
+  // This method polls, because a CPU-bound task may never check its interrupt flag. The wait is bounded by the number of polls rather than by elapsed time, so that a pause of the whole process does not end the wait.
   @Override
   public final void awaitInterrupt() {
     for (int i = 0; i < MAX_DELIVERY_POLLS && !delivered.isDone() && !isFlagSet() && !left; i++) {

@@ -29,15 +29,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Manages the tasks and jobs of one member. A method with the same name as a method of {@code
- * Election} implements that method. The methods may be called from any thread, except for those in
- * the last section, which are confined to the executor.
+ * Manages the tasks and jobs of one member. Methods such as {@code whileLeader} and {@code schedule} implement the {@code Election} methods of the same name. The methods may be called from any thread, except for the methods in the last section of this class, which must be called in the member's executor.
  */
 public final class LeaderWork {
 
   /**
-   * Limits {@link #awaitedByHandOver}, which may be called in a step of the state machine and so
-   * must not iterate over 10,000 runs.
+   * The maximum number of runs per group that {@link #awaitedByHandOver} returns. That method may be called during a state machine step, so it must not iterate over 10,000 runs.
    */
   private static final int MAX_LISTED_RUNS = 64;
 
@@ -105,7 +102,7 @@ public final class LeaderWork {
         tasks.anyFailure().isPresent(), registry.groups().anyMatch(Group::isHanging));
   }
 
-  /** Returns the given counters of the member, together with the counters of its tasks and jobs. */
+  /** Returns the member's {@code counters}, combined with the task and job counters. */
   public NamedCounters addTo(ElectionCounters counters) {
     return NamedCounters.of(counters, status(), runsCutShort())
         .with("task-working", isWorking() && (hasScheduledJobs() || isAnyRunning()) ? 1 : 0)
@@ -114,8 +111,7 @@ public final class LeaderWork {
   }
 
   /**
-   * Returns {@code health} with any failures, stuck runs and hanging runs appended to its detail.
-   * The condition is unchanged.
+   * Returns a copy of {@code health} whose {@code detail()} also describes any failures, stuck runs and hanging runs. Its {@code condition()} is unchanged.
    */
   public ElectionHealth addTo(ElectionHealth health) {
     Set<String> troubles = new LinkedHashSet<>(outcomes.troubles());
@@ -168,8 +164,7 @@ public final class LeaderWork {
   }
 
   /**
-   * Waits, for a bounded time, until the runs of a term have received their interrupts. Called on
-   * the threads of listeners.
+   * Waits, for a bounded time, until the runs of a term have received their interrupts. Called on listener threads.
    */
   public void awaitInterrupts(long term) {
     registry
@@ -188,26 +183,24 @@ public final class LeaderWork {
   }
 
   /**
-   * Must be called after each change of the lease other than a renewal, once the change is visible
-   * to other threads.
+   * Must be called whenever the lease changes, except for a renewal. The change must already be visible to other threads.
    */
   public void onLeaseChanged() {
     registry.onLeaseChanged();
   }
 
-  /** Must be called after each change of {@link WorkHost#members}. */
+  /** Must be called whenever the result of {@link WorkHost#members} changes. */
   public void onMembersChanged() {
     records.onMembersChanged();
   }
 
-  /** Reports that a new process has replied under the member id {@code id}. */
+  /** Reports that a reply from the member {@code id} has come from a new process, for example after a restart. */
   public void onPeerRestarted(String id) {
     records.onPeerRestarted(id);
   }
 
   /**
-   * Returns the tracker to which the host reports the heartbeats and the departure of other
-   * leaders.
+   * Returns the tracker that the host notifies when another member sends a heartbeat as the leader, releases its lease or disconnects.
    */
   public LegacyMembers legacy() {
     return records.legacy;
@@ -215,15 +208,14 @@ public final class LeaderWork {
 
   /**
    * Immediately interrupts the runs that a hand-over is waiting for, and prevents further runs from
-   * starting. Returns whether there were any such runs.
+   * starting. Returns true if the hand-over was waiting for any runs.
    */
   public boolean endGrace() {
     return registry.interruptEnding();
   }
 
   /**
-   * Requests a call of {@link WorkHost#onWorkEnded} when the runs up to {@code term} have ended or
-   * exceeded their grace period. Called after the lease of that term was given up.
+   * Requests a call of {@link WorkHost#onWorkEnded} once all runs of {@code term} and earlier terms have ended or exceeded their grace period. Called after the member has given up its lease for {@code term}.
    */
   public void reportEndOf(long term) {
     registry.reportEndOf(term);

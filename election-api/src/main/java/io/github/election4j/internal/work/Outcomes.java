@@ -28,7 +28,7 @@ final class Outcomes {
   private static final int MAX_NAMED_JOBS = 3;
 
   /**
-   * Limits the unfinished runs that are logged in one batch. The log's queue holds 1,024 lines, and
+   * The maximum number of unfinished runs that are logged in one batch. The log queue holds 1,024 lines, and
    * a new leader can find 10,000 unfinished runs at once.
    */
   private static final int MAX_LOGGED_RUNS = 500;
@@ -40,8 +40,7 @@ final class Outcomes {
   record Result(Outcome outcome, Optional<JobCutShortException> cutShort) {}
 
   /**
-   * A failure in a term. Only the class of the exception is kept, because it is published in the
-   * health detail, and the exception's message may contain secrets.
+   * A failure in a term. Only the exception's class is kept, because the failure is published in {@code ElectionHealth.detail()}, and the exception's message may contain secrets.
    */
   private record Failure(long term, Class<?> type) {}
 
@@ -62,8 +61,7 @@ final class Outcomes {
   private volatile Optional<Throwable> lastFailure = Optional.empty();
 
   /**
-   * The jobs whose latest run has failed, by name. All calls of {@code runIfLeader} share the empty
-   * key.
+   * The jobs whose latest run failed, keyed by job name. All calls of {@code runIfLeader} share the key {@code Optional.empty()}.
    */
   private final Map<Optional<String>, Failure> failedJobs = new ConcurrentHashMap<>();
 
@@ -80,8 +78,7 @@ final class Outcomes {
   }
 
   /**
-   * Logs that a registered task has thrown an exception because it was stopped, for example at the
-   * end of its leadership. This does not count as a failure.
+   * Logs that a registered task threw an exception as a result of being stopped, for example when the leadership ended. Such an exception is not counted as a failure.
    */
   void onTaskStopped(Run run, Throwable thrown) {
     if (!(thrown instanceof InterruptedException) && run.markReported(thrown)) {
@@ -101,7 +98,7 @@ final class Outcomes {
   }
 
   /**
-   * Reports the end of a call. {@code tracked} is true if the outcome affects {@link
+   * Reports the end of a call of {@code runIfLeader} or {@code runJobIfLeader}. {@code tracked} is true if the outcome affects {@link
    * TaskStatus#failing()}.
    */
   Result onCallEnded(Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
@@ -168,7 +165,7 @@ final class Outcomes {
     return stuck.size();
   }
 
-  /** Returns the descriptions of the first few stuck or failing jobs, for the health detail. */
+  /** Returns the descriptions of the first few stuck or failing jobs, for {@code ElectionHealth.detail()}. */
   List<String> troubles() {
     Stream<String> runs =
         failedJobs.entrySet().stream()
@@ -244,8 +241,7 @@ final class Outcomes {
             "%s was interrupted in term %d, so its work may be incomplete: %s"
                 .formatted(subject(job), run.term(), run.whyCutShort()));
     thrown.ifPresent(cut::initCause);
-    // Mark as reported the exception that the call will throw: runJobIfLeader throws the new
-    // exception, and runIfLeader rethrows the task's exception.
+    // Pass to markReported() whichever exception the call will throw. runJobIfLeader throws the new JobCutShortException, whereas runIfLeader rethrows the task's exception.
     if ((job.isPresent() ? Optional.<Throwable>of(cut) : thrown)
         .map(run::markReported)
         .orElse(true)) {

@@ -21,9 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
- * Manages the job records of one member. It owns the store and the {@link Replication}, and sends
- * and receives their messages over the host's transport. The transport's threads only queue work
- * for the worker, because those threads are also needed to renew the lease.
+ * Manages the job records of one member. This class owns the {@link RecordStore} and the {@link Replication}, and exchanges the replication messages over the host's transport. The transport's threads do nothing but queue work for the {@link BatchWorker}, because those threads are also needed to renew the lease.
  */
 final class RecordKeeper {
 
@@ -40,7 +38,7 @@ final class RecordKeeper {
   final LegacyMembers legacy = new LegacyMembers();
   final RecordStore store;
 
-  /** Confined to the worker. */
+  /** Accessed only on the {@link #worker} thread. */
   final Replication replication;
 
   private final AtomicBoolean warned = new AtomicBoolean();
@@ -49,7 +47,7 @@ final class RecordKeeper {
   private final Listener listener;
 
   /**
-   * Becomes true when this member first has a job or a record, or receives an envelope. The worker
+   * Becomes true as soon as this member schedules a job, loads a saved record or receives an envelope. The worker
    * has no work until then.
    */
   private volatile boolean inUse;
@@ -61,8 +59,7 @@ final class RecordKeeper {
     void onFirstUse();
 
     /**
-     * If this member's leadership has ended, retracts its claims on ticks that have not started,
-     * before another leader can read the records. Called on the worker.
+     * Called on the worker before the replication is updated. If this member's leadership has ended, the listener retracts the member's claims on ticks that have not started, before another leader can read the records.
      */
     void beforeUpdate(Now now);
   }
@@ -78,7 +75,7 @@ final class RecordKeeper {
     replication = new Replication(store, legacy);
   }
 
-  /** Returns the maximum size of the records in one envelope of the host's transport, in bytes. */
+  /** Returns how many bytes of records fit into one envelope, given the size limit of the host's transport. */
   static int maxRecordsBytes(WorkHost host) {
     return RecordCodec.maxRecordsBytes(host.maxEnvelopeBodyBytes().orElse(Envelope.MAX_BODY_BYTES));
   }
@@ -108,7 +105,7 @@ final class RecordKeeper {
     }
   }
 
-  /** Passes the current members to the replication, and returns them. Called on the worker. */
+  /** Updates {@link #replication} with the host's current {@link Members}, and returns that snapshot. Called on the worker. */
   Members update(Now now) {
     Members members = host.members();
     listener.beforeUpdate(now);
@@ -117,7 +114,7 @@ final class RecordKeeper {
   }
 
   /**
-   * Returns a message for the health detail if this member's transport does not support envelopes.
+   * Returns a message for {@code ElectionHealth.detail()} if this member's transport does not support envelopes.
    * May be called from any thread.
    */
   Optional<String> limitation() {

@@ -10,9 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A registered task or scheduled job. Its runs execute one at a time, on dedicated threads. An
- * instance must be constructed on the registering thread, because the runs inherit the context of
- * that thread.
+ * A registered task or scheduled job. The runs of one registration execute one at a time, on dedicated threads. An instance must be constructed on the application thread that registers the task or job, because the runs inherit that thread's context.
  */
 abstract class Registered implements Registration {
 
@@ -27,9 +25,9 @@ abstract class Registered implements Registration {
     threads = launcher.withCallerContext(job);
   }
 
-  /** The work of one run, and the callbacks for its end. */
+  /** The work of one run, and the callbacks that are invoked when the run ends. */
   interface Body {
-    /** Calls the application, on the thread of the run. */
+    /** Runs the application code. Called on the run's thread. */
     void execute(Run run) throws Exception;
 
     /**
@@ -39,8 +37,7 @@ abstract class Registered implements Registration {
     void onReturned(Run run, Optional<Throwable> thrown);
 
     /**
-     * Called on any thread at the end of a run that was started by {@link #launch}. This may happen
-     * before {@code launch} returns.
+     * Called on any thread at the end of a run that was started by {@link #launch}. The call may happen before {@code launch} returns.
      */
     void onEnded(Run run);
   }
@@ -57,8 +54,7 @@ abstract class Registered implements Registration {
   }
 
   /**
-   * Starts a run, and returns false if the lease or the registration has ended. A thread that
-   * cannot be started counts as a failed run. The previous run must have ended.
+   * Starts a run. Returns false without starting the run if the lease has ended or the registration is closed. If the run's thread cannot be started, the run is reported as failed. The previous run must have ended.
    */
   final boolean launch(Group group, Body body) {
     Run run = group.newRun(this::isCancelled);

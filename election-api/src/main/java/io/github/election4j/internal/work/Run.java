@@ -15,8 +15,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * One run of a task, in one term and on one thread. The run is also the {@link Leadership} that is
- * passed to the task, so it can record whether the task has observed the end of the leadership.
+ * One run of a task, in one term and on one thread. A {@code Run} also serves as the {@link Leadership} that is passed to the task, which lets the run record whether the task has observed the end of the leadership.
  * Calls of {@code runIfLeader} and {@code runJobIfLeader} within the task belong to the same run.
  * The methods may be called from any thread, unless noted otherwise.
  */
@@ -29,7 +28,7 @@ final class Run implements Leadership {
 
   private volatile RunThread thread = () -> {};
 
-  /** The group whose grace period applies. Only the run's thread changes it. */
+  /** The group whose grace period applies to this run. Only the run's thread writes this field. */
   private volatile Group group;
 
   /** The number of nested jobs that are in progress. Only the run's thread writes this field. */
@@ -51,10 +50,10 @@ final class Run implements Leadership {
   private volatile boolean interrupted;
   private volatile boolean ended;
 
-  /** The exception that was reported last. Confined to the run's thread until the run has ended. */
+  /** The exception that was most recently passed to {@link #markReported}. Confined to the run's thread until the run has ended. */
   private Optional<Throwable> reported = Optional.empty();
 
-  /** Creates a run. {@code cancelled} returns whether the registration of the task is closed. */
+  /** Creates a run. {@code cancelled} returns whether the task's registration is closed. */
   Run(long number, Object owner, Group group, BooleanSupplier cancelled) {
     this.number = number;
     this.owner = owner;
@@ -111,7 +110,7 @@ final class Run implements Leadership {
   }
 
   /**
-   * Records that this run enters a job, and returns whether the job may start. {@link #leaveJob}
+   * Records that a job begins within this run, and returns whether the job may start. {@link #leaveJob}
    * must be called in either case, unless the run ends with the job. A nested job may start during
    * a hand-over, because the outer job would otherwise finish without the nested job's work.
    */
@@ -142,14 +141,13 @@ final class Run implements Leadership {
     return jobs > 0;
   }
 
-  /** Returns the name of the outermost job in progress, or empty if this run is not in a job. */
+  /** Returns the name of the outermost job in progress, or empty if this run is not executing a job. */
   Optional<String> job() {
     return isInJob() ? Optional.of(jobName) : Optional.empty();
   }
 
   /**
-   * Returns whether this run is in a job during a hand-over, in which case its interrupt is
-   * delayed.
+   * Returns whether this run is executing a job during a hand-over, in which case the run's interrupt is delayed.
    */
   boolean mayFinish() {
     return jobs > 0 && leadership.isHandingOver();
@@ -163,8 +161,7 @@ final class Run implements Leadership {
   }
 
   /**
-   * Returns whether the job may have stopped early because of a hand-over. This is the case if
-   * {@link #isHandingOver} has returned true to the job. It is also the case if the job has thrown
+   * Returns whether the job may have stopped early because of a hand-over. Returns true if the job has called {@link #isHandingOver} and the result was true. Also returns true if the job has thrown
    * an exception during the hand-over, because the application may be shutting down.
    */
   boolean hasStoppedForHandOver(boolean hasThrown) {
@@ -172,7 +169,7 @@ final class Run implements Leadership {
   }
 
   /**
-   * Returns the part of a message that explains why the run was cut short, and how to avoid that.
+   * Returns the part of a message that explains why the run was cut short, and, where possible, what to change.
    */
   String whyCutShort() {
     if (cancelled.getAsBoolean() && interrupted) {
@@ -193,9 +190,7 @@ final class Run implements Leadership {
   }
 
   /**
-   * Returns whether {@code thrown} counts as a failure of the task. An exception is not a failure
-   * if the end of the leadership may have caused it, because an interrupt makes I/O operations
-   * throw.
+   * Returns whether {@code thrown} counts as a failure of the task. An exception that may have been caused by the end of the leadership is not a failure. For example, an interrupt can make I/O operations throw.
    */
   boolean isFailure(Throwable thrown) {
     if (thrown instanceof InterruptedException || thrown instanceof JobCutShortException) {
@@ -208,8 +203,7 @@ final class Run implements Leadership {
   }
 
   /**
-   * Marks an exception as reported. Returns false if a nested call has already reported it, so that
-   * each failure is counted once.
+   * Marks an exception as reported. Returns false if a nested call has already reported the exception, so that each failure is counted only once.
    */
   boolean markReported(Throwable thrown) {
     boolean isNew = !reported.equals(Optional.of(thrown));
@@ -232,11 +226,10 @@ final class Run implements Leadership {
   }
 
   /**
-   * Moves this run to another group of its term, so that the grace period of that group applies to
-   * the run. Has no effect if {@code target} no longer accepts runs. Only the run's thread may call
+   * Moves this run to {@code target}, another group in the same term, so that the target's grace period applies to the run. Has no effect if {@code target} no longer accepts runs. Only the run's thread may call
    * this method.
    *
-   * <p>Safety: the run leaves its group only after {@code target} has accepted it under the same
+   * <p>Safety: the run does not leave its old group until {@code target} has accepted the run, under the same
    * conditions as a new run. So the run is always in a group, and the member always waits for the
    * run before releasing its lease.
    */
@@ -263,7 +256,7 @@ final class Run implements Leadership {
   }
 
   /**
-   * Sets the thread of this run, and returns that thread. Called once, before the run is
+   * Sets this run's thread, and returns the argument. Called once, before the run is
    * registered.
    */
   <T extends RunThread> T attach(T own) {

@@ -29,43 +29,35 @@ import java.util.stream.Stream;
  * Tracks every run that has not ended, interrupts the runs when their leadership ends, and notifies
  * the host when the lease may be released.
  *
- * <p><b>Why no run starts after the lease is released</b> (design, section 4 rule 17, Grace). A
- * thread that starts a run first registers it and <em>then</em> reads the lease, in {@link
+ * <p><b>Why no run starts after the lease is released</b> (design, section 4 rule 17, Grace). A thread that starts a run first registers the run and <em>then</em> reads the lease, in {@link
  * Group#tryRegister}. The member first publishes the end of its lease and <em>then</em> looks for
- * runs, in {@link #reportIfDecided}. The lease and {@link Group#size} are volatile. So either the
- * member finds the run and waits for it, or the thread finds that the lease has ended and does not
+ * runs, in {@link #reportIfDecided}. The lease and {@link Group#size} are volatile. So either the member sees the run and waits for the run to end, or the thread sees that the lease has ended and does not
  * start the run.
  *
- * <p>Scheduled runs also start during a hand-over, but only while their scheduler has a
- * <em>hold</em>, which prevents the member from releasing its lease. The same argument applies: a
+ * <p>Scheduled runs also start during a hand-over, but only while the scheduler has a <em>hold</em> on the lease. A hold prevents the member from releasing the lease. The same argument applies: a
  * thread registers its run and then reads the hold, and {@link #reportIfDecided} reads the hold and
  * then looks for runs.
  *
- * <p>A release also waits for the runs of earlier terms, because a member may lead again while such
- * a run ignores its interrupt (design, section 4 rule 8, Hand-over).
+ * <p>Before releasing its lease, the member also waits for runs from earlier terms, because the member may have become the leader again while such a run was still ignoring its interrupt (design, section 4 rule 8, Hand-over).
  *
  * <p><b>The grace period.</b> When a leadership ends, its runs are interrupted at once. In a
- * hand-over, a run that is in a job is interrupted only after nine tenths of the grace period,
- * which leaves the last tenth for its cleanup. A run that outlasts the grace period has
- * <em>overrun</em>, and the member then lets its lease expire instead of releasing it.
+ * hand-over, a run that is executing a job is not interrupted until nine tenths of the grace period have passed, which leaves the last tenth for cleanup. A run that outlasts the grace period has
+ * <em>overrun</em>, and in that case the member does not release its lease, but lets it expire.
  *
- * <p>This class is confined to the executor of {@link WorkHost#execute}, unless noted otherwise. It
- * takes no lock, because the executor must never wait for a thread of the application. The executor
- * may send the heartbeats, so it only counts runs, and another thread iterates over the runs to
- * interrupt them.
+ * <p>This class is confined to the executor of {@link WorkHost#execute}, unless noted otherwise. The class uses no locks, because the executor must never wait for an application thread. The executor may also be sending the heartbeats, so it merely counts the runs; a separate thread iterates over the runs to interrupt them.
  */
 final class RunRegistry {
 
   private static final double INTERRUPT_FRACTION = 0.9;
 
   /**
-   * If the delivery of interrupts takes longer than this time, it is assumed to be blocked, and
+   * If delivering the interrupts takes longer than this time, the delivering thread is assumed to be blocked, and
    * another thread delivers the remaining interrupts.
    */
   private static final long BLOCKED_INTERRUPT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
-   * The owner of a hold, which delays the release of the lease so that scheduled runs can start
+   * The owner of a hold on the lease. A hold delays the release of the lease so that scheduled runs can start
    * during a hand-over. The methods report the progress of the hand-over, and are called in the
    * executor.
    */
@@ -80,7 +72,7 @@ final class RunRegistry {
     void onHoldLost();
   }
 
-  /** Scheduled runs have their own grace period, so each term has two groups. */
+  /** Identifies a group of runs. Scheduled runs have their own grace period, so each term has two groups. */
   private record Key(long term, boolean scheduled) {}
 
   private enum Phase {
@@ -149,8 +141,7 @@ final class RunRegistry {
   // ---- in the executor
 
   /**
-   * Must be called after each change of the lease other than a renewal. This method checks all
-   * groups, because a lease can become valid merely through the passing of time. A call of {@code
+   * Must be called whenever the lease changes, except for a renewal. This method checks all groups, because a lease can become valid simply because time has passed. A call of {@code
    * runIfLeader} can therefore run in a leadership that the executor has not reported yet.
    */
   void onLeaseChanged() {
@@ -162,8 +153,7 @@ final class RunRegistry {
   }
 
   /**
-   * Immediately interrupts the runs that are within their grace period, and returns whether there
-   * were any such runs.
+   * Immediately interrupts the runs that are within their grace period. Returns true if there was at least one such run.
    */
   boolean interruptEnding() {
     boolean any = groups().anyMatch(group -> group.phase == Phase.IN_GRACE && group.hasRuns());
@@ -199,8 +189,7 @@ final class RunRegistry {
         holder.get().onOtherRunsEnded();
       }
     } else if (left.stream().allMatch(Group::hasOverrun)) {
-      // Safety: report only when every group has ended or overrun. The report stops the heartbeats,
-      // which keep other members from becoming active while runs are within their grace period.
+      // Safety: call onWorkEnded() only when the runs of every group have ended or exceeded their grace period. The call stops the heartbeats, and until then the heartbeats must keep other members from becoming active.
       awaitedTerm = OptionalLong.empty();
       host.onWorkEnded(term, !left.isEmpty());
     }
@@ -221,12 +210,11 @@ final class RunRegistry {
         new ConcurrentSkipListSet<>(Comparator.comparingLong(Run::number));
 
     /**
-     * The size of {@link #runs}. It is counted separately, because the set's methods are not
-     * volatile accesses.
+     * The size of {@link #runs}. The size is tracked separately, because the set's methods do not have volatile memory semantics.
      */
     private final AtomicInteger size = new AtomicInteger();
 
-    /** The owner of the hold, or empty if there is no hold. */
+    /** The owner of the hold that keeps the member from releasing its lease, or empty if there is no hold. */
     private volatile Optional<Holder> holder = Optional.empty();
 
     private volatile Phase phase = Phase.LEADING;
@@ -244,7 +232,7 @@ final class RunRegistry {
     }
 
     /**
-     * Registers a run, and returns whether it may start. {@link #unregister} must be called in
+     * Registers a run, and returns whether the run may start. {@link #unregister} must be called in
      * either case.
      */
     boolean tryRegister(Run run) {
@@ -275,8 +263,7 @@ final class RunRegistry {
     }
 
     /**
-     * Removes a run. The executor is involved only when the last run of an ended leadership is
-     * removed.
+     * Removes a run. This method notifies the host only when the last run is removed after the leadership has ended.
      */
     void unregister(Run run) {
       if (runs.remove(run) && size.decrementAndGet() == 0 && !leadership.isValid()) {
@@ -287,7 +274,7 @@ final class RunRegistry {
       }
     }
 
-    /** Ends the hold, so that the hand-over can complete. */
+    /** Removes the hold on the lease, so that the hand-over can complete. */
     void releaseHold() {
       holder = Optional.empty();
       host.execute(RunRegistry.this::review);
@@ -315,8 +302,7 @@ final class RunRegistry {
     }
 
     /**
-     * Returns the runs, oldest first. The executor must not iterate over all of them, because its
-     * tasks must be short.
+     * Returns the runs, oldest first. The executor must not iterate over the whole stream, because executor tasks must be short.
      */
     Stream<Run> runs() {
       return hasRuns() ? runs.stream() : Stream.empty();

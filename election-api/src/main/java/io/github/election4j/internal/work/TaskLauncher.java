@@ -13,15 +13,15 @@ import java.util.Optional;
 public interface TaskLauncher {
 
   /**
-   * Prepares one run on its own thread.
+   * Prepares a run that will execute on a dedicated thread.
    *
    * @param body never throws, because {@link Registered} catches the task's exceptions
-   * @param onEnd runs on any thread, once, after the body has returned
+   * @param onEnd is called once, on any thread, after {@code body} has returned
    */
   OwnThread prepare(Runnable body, Leadership run, Runnable onEnd);
 
   /**
-   * Returns a launcher for one registration, whose runs inherit the context of the calling thread.
+   * Returns a launcher for one registered task or job. Runs that the launcher starts inherit the calling thread's context.
    * {@code job} is the job's name, or empty for a task.
    */
   default TaskLauncher withCallerContext(Optional<String> job) {
@@ -33,7 +33,7 @@ public interface TaskLauncher {
     throw new UnsupportedOperationException("a simulation must call CallTrigger.begin");
   }
 
-  /** Returns the runs on the calling thread, outermost first. They may belong to any election. */
+  /** Returns the runs on the calling thread, outermost first. The runs may belong to any {@code Election} in this process. */
   default List<Leadership> currentRuns() {
     return List.of();
   }
@@ -49,7 +49,7 @@ public interface TaskLauncher {
   /** Stops the idle threads that are waiting for another run. */
   default void close() {}
 
-  /** The thread of one run. It is interrupted at most once, so that it can clean up undisturbed. */
+  /** The thread that executes one run. The thread is interrupted at most once, so that the task can clean up without being interrupted again. */
   interface RunThread {
 
     /**
@@ -59,8 +59,7 @@ public interface TaskLauncher {
     void interrupt();
 
     /**
-     * Waits, for a bounded time, until the run has received its interrupt or has ended. Must not be
-     * called in a step of the state machine.
+     * Waits, for a bounded time, until the run has received its interrupt or has ended. Must not be called during a state machine step.
      */
     default void awaitInterrupt() {}
 
@@ -72,7 +71,7 @@ public interface TaskLauncher {
   interface OwnThread extends RunThread {
 
     /**
-     * Starts the run without waiting for it. If this method throws, neither the body nor {@code
+     * Starts the run without waiting for it to finish. If this method throws, neither the body nor {@code
      * onEnd} runs.
      */
     void start();
@@ -81,11 +80,10 @@ public interface TaskLauncher {
   interface Borrowed extends RunThread {
 
     /**
-     * Ends the run and clears its interrupt. The run does not interrupt the thread afterwards.
+     * Ends the run, and clears the interrupt flag if this run has set it. The run does not interrupt the thread afterwards.
      * Called once, on the borrowed thread.
      *
-     * @return true if the run was interrupted and the interrupt was meant for this run alone, so
-     *     that it must not be passed on to the caller
+     * @return true if the run was interrupted and the interrupt was meant for this run alone, in which case the interrupt must not be passed on to the caller
      */
     boolean giveBack();
   }

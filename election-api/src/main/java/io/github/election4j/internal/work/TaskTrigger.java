@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Starts each registered task when a leadership is gained, and applies the task's {@link OnFailure}
+ * Starts each registered task when this member becomes the leader, and applies the task's {@link OnFailure}
  * policy. Confined to the executor, unless noted otherwise.
  */
 final class TaskTrigger {
@@ -26,7 +26,7 @@ final class TaskTrigger {
   private final TaskLauncher launcher;
   private final Outcomes outcomes;
 
-  /** The tasks that may run again, in the order of their registration. */
+  /** The tasks that may run again, in registration order. */
   private final Set<Task> tasks = new LinkedHashSet<>();
 
   /** The tasks whose latest run has failed. Other threads read this set. */
@@ -42,7 +42,7 @@ final class TaskTrigger {
     this.outcomes = outcomes;
   }
 
-  /** Registers a task, which starts at once if this member leads. May be called from any thread. */
+  /** Registers a task, which starts at once if this member is the leader. May be called from any thread. */
   Registration add(LeadershipTask work, boolean onlyOnce, Optional<OnFailure> policy) {
     Task task = new Task(work, onlyOnce, policy);
     host.execute(
@@ -53,7 +53,7 @@ final class TaskTrigger {
     return task;
   }
 
-  /** Returns the exception of any task that is failing. May be called from any thread. */
+  /** Returns the exception from one of the currently failing tasks, if any. May be called from any thread. */
   Optional<Throwable> anyFailure() {
     return failed.stream().filter(Task::isFailing).flatMap(task -> task.failure.stream()).findAny();
   }
@@ -112,8 +112,7 @@ final class TaskTrigger {
     }
 
     /**
-     * Starts the task if this member leads. Does nothing if the task has already run in this term,
-     * or if its run of an earlier term has not ended.
+     * Starts the task if this member is the leader. Does nothing if the task has already run in this term, or is still running from an earlier term.
      */
     void startIfDue() {
       leadership()
@@ -152,8 +151,7 @@ final class TaskTrigger {
     }
 
     /**
-     * Handles the end of a run. A failure is counted and its policy is applied in the same executor
-     * task, so no other executor task sees the count before the policy has taken effect.
+     * Handles the end of a run. A single executor task both counts a failure and applies the {@link OnFailure} policy, so other executor tasks never see the new count before the policy has taken effect.
      */
     private void afterRun(Run run) {
       busy = false;
@@ -194,7 +192,7 @@ final class TaskTrigger {
 
     private void comeBack() {
       resigned = false;
-      // The member still leads if the delay was shorter than the wait for a successor.
+      // The member is still the leader if the retry delay ended before a successor took over.
       leadership().ifPresent(now -> retry(now.term()));
       reportResigned();
     }

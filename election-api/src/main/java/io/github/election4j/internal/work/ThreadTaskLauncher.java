@@ -16,12 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs each task of the application on its own thread, with the context of the thread that
+ * Runs each application task on a dedicated thread, with the context of the thread that
  * registered the task.
  *
- * <p>A thread inherits thread locals only from the thread that constructs it, but runs are started
- * by the library's threads. So the registering thread constructs the thread of the first run, and
- * each run's thread constructs the thread of the next run before it calls the task.
+ * <p>A thread inherits thread locals only from the thread that creates it, but runs are started by the library's threads. So the registering thread creates the thread for the first run, and each run's thread creates the thread for the next run before calling the task.
  *
  * <p>Starting a platform thread takes longer than a short run. So the platform thread of a
  * scheduled job waits for a while after a run, and is reused for the job's next run.
@@ -29,15 +27,14 @@ import java.util.concurrent.TimeoutException;
 public final class ThreadTaskLauncher implements TaskLauncher {
 
   /**
-   * Creates the launcher's threads. An implementation may track the threads, so that it can wait
-   * for them to terminate when the election is closed.
+   * Creates the launcher's threads. An implementation may track the threads, in order to wait for their termination when the {@code Election} is closed.
    */
   public interface Threads {
 
-    /** An unstarted thread for the application's code, with the context of the calling thread. */
+    /** Returns an unstarted thread for application code. The thread inherits the calling thread's context. */
     Thread newUserThread(String purpose, Runnable body);
 
-    /** An unstarted daemon thread that inherits nothing from the calling thread. */
+    /** Returns an unstarted daemon thread that inherits nothing from the calling thread. */
     Thread newPlatformThread(String purpose, Runnable body);
 
     String name(String purpose);
@@ -64,12 +61,12 @@ public final class ThreadTaskLauncher implements TaskLauncher {
   private static final CompletableFuture<Optional<ThreadRun>> NO_RUN =
       CompletableFuture.completedFuture(Optional.empty());
 
-  /** Limits the number of idle threads of an election, which may have 10,000 jobs. */
+  /** The maximum number of idle threads per {@code Election}. A limit is needed because an {@code Election} may have 10,000 jobs. */
   private static final int MAX_IDLE_THREADS = 64;
 
   private final Threads threads;
 
-  /** Shared by the launchers of an election. */
+  /** The threads that are waiting for another run. Shared by all launchers of one {@code Election}. */
   private final IdleThreads idleThreads;
 
   /**
@@ -79,17 +76,14 @@ public final class ThreadTaskLauncher implements TaskLauncher {
   private volatile CompletableFuture<Optional<ThreadRun>> nextRun = NO_RUN;
 
   /**
-   * The end of the thread name, which contains the job's name. The job's name comes last, because
-   * logs keep only the end of a long thread name.
+   * The thread name's suffix, which contains the job's name. The job's name comes last, because log formats often keep only the end of a long thread name.
    */
   private final String nameSuffix;
 
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   /**
-   * The thread for the next run. Empty from the start of a run until the run's thread has
-   * constructed the thread for the following run, and empty if the run's thread could not be
-   * started.
+   * The unstarted thread for the next run. Starting a run consumes the thread, and this field stays empty until that thread has created its successor. The field also stays empty if the thread could not be started.
    */
   private volatile Optional<Unstarted> next = Optional.empty();
 
@@ -156,7 +150,7 @@ public final class ThreadTaskLauncher implements TaskLauncher {
   }
 
   /**
-   * Offers the current thread for the job's next run. Called before the end of the current run is
+   * Makes the current thread available for the job's next run. Called before the end of the current run is
    * reported, because the next run may follow at once.
    */
   private CompletableFuture<Optional<ThreadRun>> offerThread() {
@@ -238,8 +232,7 @@ public final class ThreadTaskLauncher implements TaskLauncher {
     }
 
     /**
-     * Starts the run. {@link #next} is consumed here and not in {@code prepare}, so that a run that
-     * is refused does not discard the thread with the inherited context.
+     * Starts the run. {@link #next} is consumed here and not in {@code prepare}, so that the thread with the inherited context is not lost if a prepared run is never started.
      */
     @Override
     public void start() {

@@ -27,9 +27,7 @@ import java.util.Optional;
 /**
  * Starts the runs that the {@link Timetable} chooses.
  *
- * <p>The timetable calls functions of the application, and a thousand runs may start at once. So
- * the timetable is confined to {@link #worker}, which is not involved in renewing the lease, and
- * the executor only sends events to that worker. The {@link RecordKeeper} uses the same worker.
+ * <p>The timetable runs application code, and may start a thousand runs at once. The timetable is therefore confined to {@link #worker}, which plays no part in renewing the lease. The member's executor merely forwards events to the worker. The {@link RecordKeeper} uses the same worker.
  */
 final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listener {
 
@@ -46,7 +44,7 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   private final BatchWorker worker;
 
   /**
-   * The latest leadership, until {@link #holdIfLeading} has taken the hold for that leadership.
+   * The most recently gained leadership, while {@link #holdIfLeading} has not yet placed a hold on its lease. Empty otherwise.
    * Only the executor writes this field.
    */
   private volatile Optional<Gain> unheld = Optional.empty();
@@ -84,16 +82,14 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   @Override
   public void onFirstUse() {
     // unheld is read after isInUse() has become true, and the executor writes unheld before it
-    // reads isInUse(). So at least one of the two threads causes the hold to be taken.
+    // reads isInUse(). So at least one of the two threads sees both writes and calls holdIfLeading().
     if (unheld.isPresent()) {
       host.execute(this::holdIfLeading);
     }
   }
 
   /**
-   * Acquires a job name for a call. Calls can share a name that does not belong to a scheduled job.
-   * Returns empty if the name is in use and either the existing run or this call belongs to a
-   * scheduled job, or if a tick of the job is waiting to start.
+   * Acquires a job name for a call of {@code runJobIfLeader}. Several calls can share a name that does not belong to a scheduled job, but a scheduled job's name is exclusive. Returns empty if the name is in use and cannot be shared, or if one of the job's ticks is waiting to start.
    */
   Optional<NameUse> tryUse(String name, long term) {
     Optional<JobState> job = names.find(name);
@@ -125,7 +121,7 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   }
 
   /**
-   * Returns the reason why no scheduled job can start, for the health detail. Returns empty if jobs
+   * Returns the reason why no scheduled job can start, for {@code ElectionHealth.detail()}. Returns empty if jobs
    * can start.
    */
   Optional<String> obstacle() {
@@ -140,7 +136,7 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   }
 
   /**
-   * Returns a message for the health detail if this member has scheduled jobs but its transport
+   * Returns a message for {@code ElectionHealth.detail()} if this member has scheduled jobs but its transport
    * does not support envelopes.
    */
   Optional<String> limitation() {
@@ -163,9 +159,9 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   }
 
   /**
-   * If job records are in use, takes the hold for the current leadership, so that a hand-over waits
+   * If job records are in use, places a hold on the current lease (see {@link RunRegistry}), so that a hand-over waits
    * for the timetable. Even a leader without jobs must keep the records of other members' jobs up
-   * to date. If no member has a scheduled job, the leader does not take the hold, so its hand-over
+   * to date. If no member has a scheduled job, no hold is placed, and a hand-over
    * does not wait for the worker.
    */
   private void holdIfLeading() {
@@ -318,8 +314,7 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     @Override
     public void onReturned(Run run, Optional<Throwable> thrown) {
       Outcome own = outcomes.onScheduledRunEnded(run, started, thrown);
-      // A run whose thread could not be started is logged as a failure. Its work was never
-      // attempted, so with atLeastOnceWithin it is recorded as interrupted.
+      // A run whose thread could not be started is logged as a failure. If the job uses atLeastOnceWithin, the run is nevertheless recorded as interrupted, because the work was never attempted.
       outcome = !hasThread && started.mayRepeat() ? Outcome.INTERRUPTED : own;
     }
 

@@ -20,8 +20,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The services that {@link LeaderWork} needs from its member. The methods may be called from any
- * thread, except for the reports in the last section, which are called in the executor.
+ * The services that {@link LeaderWork} needs from the member that hosts it. The methods may be called from any thread, except for the callbacks in the last section of this interface, which are called in the member's executor.
  */
 public interface WorkHost {
 
@@ -37,7 +36,7 @@ public interface WorkHost {
   Now now();
 
   /**
-   * The minimum time between two batches of ticks, which is 1 ms for each 500 jobs. If the ticks of
+   * The minimum time between two batches of ticks, which is 1 ms per 500 jobs. If the ticks of
    * 10,000 jobs are spread evenly, sending a message and waking a thread for each tick would double
    * the leader's CPU time.
    */
@@ -55,18 +54,17 @@ public interface WorkHost {
 
   /**
    * Queues a task for the member's <em>executor</em>, which runs one task at a time. The executor
-   * may also send the heartbeats, so its tasks must be short and must not call the application.
+   * may also send the heartbeats, so tasks must be short and must not run application code.
    */
   void execute(Runnable task);
 
   /**
-   * Runs a task in the executor after a delay. Closing the returned registration in the executor
-   * cancels the task.
+   * Runs a task in the executor after a delay. To cancel the task, close the returned registration from within the executor.
    */
   Registration executeAfter(long delayNanos, Runnable task);
 
   /**
-   * Like {@link #executeAfter}, but for the delay after a task has failed. The host also logs the
+   * Like {@link #executeAfter}, but used for the retry delay after an application task has failed. The host also logs the
    * delay.
    */
   Registration retryAfter(long delayNanos, OnFailure policy, Runnable task);
@@ -75,14 +73,12 @@ public interface WorkHost {
   void executeBlocking(String purpose, Runnable task);
 
   /**
-   * Runs a short task on any thread, no earlier than when {@link #nanoTime} reaches {@code
-   * atNanos}.
+   * Runs a short task on an unspecified thread once {@link #nanoTime} has reached {@code atNanos}.
    */
   void wakeAt(long atNanos, Runnable task);
 
   /**
-   * Parks the calling thread, which must be a thread of {@link #executeBlocking}, for at most
-   * {@code nanos}. Returns false without parking if the host does not allow another thread to park.
+   * Parks the calling thread for at most {@code nanos}. The thread must have been provided by {@link #executeBlocking}. Returns false without parking if the host does not allow any more parked threads.
    */
   default boolean tryPark(long nanos) {
     return false;
@@ -99,7 +95,7 @@ public interface WorkHost {
     log(level, leadership().term(), event.text(), event.text(), Optional.empty());
   }
 
-  /** The leadership of the current term, which is valid only while this member is active. */
+  /** Returns the {@link Leadership} for the current term. The leadership is valid only while this member is the active leader. */
   Leadership leadership();
 
   /**
@@ -138,12 +134,11 @@ public interface WorkHost {
   /** Reports whether a run has outlasted its grace period and has still not ended. */
   void setHanging(boolean hanging);
 
-  /** Reports whether the policy of a failed task currently keeps this member from leading. */
+  /** Reports whether a task's {@link OnFailure} policy currently prevents this member from leading. */
   void setResigned(boolean resigned);
 
   /**
-   * Reports that the last run in a group has ended after the end of its leadership. Unlike the
-   * other reports, this method may be called on any thread.
+   * Reports that the last run in a group has ended. Called only if the group's leadership is already over. Unlike the other callbacks, this method may be called on any thread.
    */
   default void onRunsEnded() {}
 }

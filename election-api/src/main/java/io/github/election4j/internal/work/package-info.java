@@ -7,9 +7,8 @@
  * implement {@link io.github.election4j.internal.work.WorkHost}, and call {@link
  * io.github.election4j.internal.work.LeaderWork}. Not part of the API.
  *
- * <p>Read {@code RunRegistry} first. Every run is registered there, and its class comment explains
- * why no run can start after the lease has been released. A <em>trigger</em> only decides when a
- * run should start:
+ * <p>Read {@code RunRegistry} first. Every run is registered there, and the class comment explains
+ * why no run can start after the lease has been released. A <em>trigger</em> does nothing but decide when a run should start:
  *
  * <ul>
  *   <li>{@code TaskTrigger}: when a leadership is gained ({@code whileLeader}).
@@ -19,7 +18,7 @@
  * </ul>
  *
  * <p>To add a trigger, write a class like these three, and construct it in {@code LeaderWork}.
- * Extend {@code Registered} to give the runs their own threads, and report their results to {@code
+ * Extend {@code Registered} to give the runs their own threads, and report each run's result to {@code
  * Outcomes}. A trigger does not have to handle hand-overs, interrupts or grace periods, unless it
  * starts runs during a hand-over (see {@code RunRegistry.Holder}).
  */
