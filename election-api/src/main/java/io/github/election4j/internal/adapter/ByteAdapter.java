@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Implements the transport of one election on top of a {@link ByteTransport}. */
+/** Implements one member's {@link EnvelopeTransport} on top of a {@link ByteTransport}. */
 public final class ByteAdapter implements EnvelopeTransport {
 
   private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -51,8 +51,7 @@ public final class ByteAdapter implements EnvelopeTransport {
   }
 
   /**
-   * Answers a request on the thread on which the {@link ByteTransport} delivers it, so that
-   * renewing a lease never waits for a thread of the adapter.
+   * Handles each request directly on the {@link ByteTransport}'s calling thread, so that a lease renewal never has to wait for an adapter thread.
    */
   private record BlockingReceiver(ServedHandler handler) implements Router.Receiver {
 
@@ -94,7 +93,7 @@ public final class ByteAdapter implements EnvelopeTransport {
 
   @Override
   public void close() {
-    // A second close must not remove the route of a later member of the same group.
+    // Closing twice must not remove the route of a member that has since started in the same group.
     if (closed.getAndSet(true)) {
       return;
     }
@@ -107,7 +106,7 @@ public final class ByteAdapter implements EnvelopeTransport {
     } catch (InterruptedException hurry) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException stillClosing) {
-      // The next election at this address waits until the close has finished.
+      // The next member to start at this address waits until the transport has closed.
     }
   }
 }

@@ -27,9 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends the requests of one group, for a member or for the {@code election} command. {@link
- * ByteTransport#call} runs on a separate thread, so a request fails at its timeout even if that
- * method does not return. Thread-safe.
+ * Sends requests to the members of one group, on behalf of a member or the {@code election} command. {@link
+ * ByteTransport#call} runs on a separate thread, so a request times out even if the transport never returns. Thread-safe.
  */
 @SuppressWarnings("CollectionUndefinedEquality") // The futures are compared by identity.
 public final class ByteClient {
@@ -43,7 +42,7 @@ public final class ByteClient {
   private final ByteTransport transport;
   private final Calls calls;
 
-  /** The results of the calls whose threads have not ended. */
+  /** The futures of the calls whose threads are still running. */
   private final Set<CompletableFuture<byte[]>> pending = ConcurrentHashMap.newKeySet();
 
   private volatile boolean closed;
@@ -78,8 +77,7 @@ public final class ByteClient {
       throw new InterruptedException();
     }
     Calls.Call<Reply> call = calls.newCall(callee, request);
-    // The engine calls this method on a platform thread when virtual threads are starved. A new
-    // virtual thread would then not start, and the leader would lose its lease.
+    // The engine calls this method on a platform thread when virtual threads are starved. In that situation a new virtual thread would not get to run, and the leader would lose its lease.
     Thread.Builder thread =
         Thread.currentThread().isVirtual() ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
     CompletableFuture<byte[]> reply = send(address, call.request(), timeout, thread);
@@ -166,8 +164,7 @@ public final class ByteClient {
         reply.complete(bytes);
       }
     } catch (Throwable failure) {
-      // Always wrap the failure, because the caller would interpret an
-      // UnsupportedOperationException as meaning that the peer does not support envelopes.
+      // Always wrap the failure. Otherwise the caller would take an UnsupportedOperationException to mean that the peer does not support envelopes.
       String reason =
           failure instanceof IOException && failure.getMessage() != null
               ? failure.getMessage()
@@ -185,7 +182,7 @@ public final class ByteClient {
     return new IOException("the transport is closed");
   }
 
-  /** Fails all pending and later calls. Does not block. */
+  /** Fails all pending calls and any subsequent calls. Does not block. */
   void close() {
     closed = true;
     pending.forEach(reply -> reply.completeExceptionally(closedFailure()));

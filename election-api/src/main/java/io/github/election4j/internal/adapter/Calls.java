@@ -15,10 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Encodes the requests of one group, and decodes their replies. Thread-safe. */
+/** Encodes requests to the members of one group, and decodes the replies. Thread-safe. */
 public final class Calls {
 
-  /** The bytes of one request, and the decoder of its reply. */
+  /** An encoded request, together with the decoder for its reply. */
   public final class Call<T> {
     private final long number = numbers.getAndIncrement();
     private final byte[] request;
@@ -35,7 +35,7 @@ public final class Calls {
     }
 
     /**
-     * Decodes the reply. Throws if the bytes are a refusal, or are not the reply to this call. The
+     * Decodes the reply. Throws if the member refused the request, or if the bytes are not the reply to this call. The
      * exception is an {@link UnsupportedOperationException} if the member does not support
      * envelopes.
      */
@@ -69,8 +69,7 @@ public final class Calls {
   private final AtomicLong numbers;
 
   /**
-   * Creates an instance that numbers its calls from {@code firstNumber}. If that number is random,
-   * a reply cannot be forged without reading a request.
+   * Creates an instance that numbers its calls from {@code firstNumber}. If {@code firstNumber} is random, an attacker cannot forge a reply without first seeing a request.
    */
   public Calls(String group, int maxFrameBytes, long firstNumber) {
     this.group = group;

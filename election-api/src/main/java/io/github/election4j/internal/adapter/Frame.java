@@ -13,24 +13,24 @@ import java.util.Optional;
 import java.util.zip.CRC32;
 
 /**
- * The bytes of one request or reply.
+ * One request or reply, as it is sent over a {@code ByteTransport}.
  *
  * <pre>
  * magic   int     "E4JB"
  * kind    byte    the ordinal of the Kind
  * number  long
  * callee  int
- * group   a length of one byte, then UTF-8; empty in a reply
+ * group   a length byte followed by UTF-8; empty in a reply
  * body    all remaining bytes
  * </pre>
  *
  * @param number identifies the call. The reply contains the same number
- * @param callee the {@link #hashOf hash} of the id of the member that a request is meant for
+ * @param callee the {@link #hashOf hash} of the intended recipient's member id
  */
 @SuppressWarnings("ArrayRecordComponent") // Frames are never compared or modified.
 record Frame(Kind kind, long number, int callee, String group, byte[] body) {
 
-  /** The {@code callee} of a reply, and of an operator's request, which any member may answer. */
+  /** The {@code callee} value in replies, and in operator requests that any member may answer. */
   static final int ANY_CALLEE = 0;
 
   /** The number of bytes before the group's name. */
@@ -39,7 +39,7 @@ record Frame(Kind kind, long number, int callee, String group, byte[] body) {
   private static final int MAGIC = 0x45344a42;
 
   /**
-   * The maximum number of characters in the reason of a refusal. At three bytes per character, a
+   * The maximum length of a refusal reason, in characters. At three bytes per character, a
    * refusal still fits into the smallest message size that a transport may declare.
    */
   private static final int MAX_REASON_LENGTH = 300;
@@ -49,7 +49,7 @@ record Frame(Kind kind, long number, int callee, String group, byte[] body) {
     REQUEST,
     ENVELOPE,
     REPLY,
-    /** This kind and all later kinds are refusals, whose body is the reason in UTF-8. */
+    /** This kind and the kinds below it are refusals. A refusal's body is the reason in UTF-8. */
     REFUSED,
     NO_ENVELOPES,
     OTHER_GROUP,
@@ -119,7 +119,7 @@ record Frame(Kind kind, long number, int callee, String group, byte[] body) {
     return new Frame(refusal, number, ANY_CALLEE, "", text).encode();
   }
 
-  /** Returns the reason of a refusal, as one line that is safe to print. */
+  /** Returns the refusal reason as a single line that is safe to print. */
   String reason() {
     return PlainText.line(shorten(new String(body, StandardCharsets.UTF_8)));
   }

@@ -33,12 +33,11 @@ import java.util.function.Supplier;
 public final class Router {
 
   /**
-   * The number of recent replies that are cached for each group. Replies to admin commands and
-   * other replies are counted separately.
+   * The number of recent replies that are cached for each group. The limit applies separately to replies to admin commands and to all other replies.
    */
   private static final int MAX_REPLIES = 16;
 
-  /** Receives the requests of one group. A failed future is sent to the caller as a refusal. */
+  /** Handles the requests for one group. If a returned future fails, the caller receives a refusal. */
   public interface Receiver {
     CompletableFuture<Reply> onRequest(Request request, Origin origin);
 

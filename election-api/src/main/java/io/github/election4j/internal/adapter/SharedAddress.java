@@ -21,17 +21,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * An address that the elections of this process share. The address is served from the start of the
- * first election until the last election has closed.
+ * An address that is shared by the {@code Election} instances in this process. The transport serves the address from the time the first instance starts until the last instance has closed.
  */
 final class SharedAddress {
 
-  /** How long an election waits while another election starts or stops serving the address. */
+  /** How long a starting member waits while another member in this process starts or stops serving the address. */
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
 
   /**
    * Identifies a shared address. The key contains the transport's name instead of the instance,
-   * because {@code ServiceLoader} creates a new instance for each election.
+   * because {@code ServiceLoader} creates a new transport instance for each {@code Election}.
    */
   private record Key(String transport, String address) {}
 
@@ -52,7 +51,7 @@ final class SharedAddress {
     this.router = router;
   }
 
-  /** Adds a member, and starts to serve its address unless this process already does. Blocks. */
+  /** Adds a member, and starts serving the member's address if this process is not serving it yet. This method blocks. */
   static SharedAddress join(
       ByteTransport transport, TransportContext context, Router.Receiver member)
       throws IOException {
@@ -62,7 +61,7 @@ final class SharedAddress {
       SharedAddress shared = OPEN.computeIfAbsent(key, absent -> new SharedAddress(key, router));
       shared.lock();
       try {
-        // The last election may have closed this instance while this thread waited for the lock.
+        // The last member to leave may have closed this instance while this thread waited for the lock.
         if (shared.equals(OPEN.get(key))) {
           shared.add(transport, context, member);
           return shared;

@@ -10,8 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An address in the form {@code HOST:PORT} or {@code [IPV6]:PORT}. Both parts keep their spelling,
- * including brackets and leading zeros, because the id of a replica is derived from the spelling.
+ * An address in the form {@code HOST:PORT} or {@code [IPV6]:PORT}. The host and the port are kept exactly as written, including brackets and leading zeros, because a replica's id is derived from the written form.
  * The factory methods accept any string without throwing.
  */
 public record HostPort(String host, String port) {
@@ -22,15 +21,14 @@ public record HostPort(String host, String port) {
   /** Captures an IPv6 address in brackets, its optional zone, and whatever follows the brackets. */
   private static final Pattern BRACKETS = Pattern.compile("\\[([\\p{XDigit}:.]+)(%[^]]*)?](.*)");
 
-  /** Creates an address, and encloses an IPv6 host in brackets if it has no brackets yet. */
+  /** Creates an address. An IPv6 host without brackets is enclosed in brackets. */
   public static HostPort of(String host, String port) {
     return new HostPort(
         host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host, port);
   }
 
   /**
-   * Parses an address. Returns empty if the string is not of the form {@code HOST:PORT}, which is
-   * possible for the addresses of other transports.
+   * Parses an address. Returns empty if the string is not of the form {@code HOST:PORT}; some transports use other address formats.
    */
   public static Optional<HostPort> parse(String text) {
     return FORM.matcher(text).matches() ? split(text) : Optional.empty();
@@ -48,8 +46,7 @@ public record HostPort(String host, String port) {
   }
 
   /**
-   * Returns a canonical form of an address for comparisons, which is independent of case and of the
-   * spelling of an IPv6 address.
+   * Returns a canonical form for comparing addresses. The result does not depend on letter case, or on how an IPv6 address is written.
    */
   public static String canonical(String address) {
     String lowerCase = address.toLowerCase(Locale.ROOT);
@@ -75,14 +72,13 @@ public record HostPort(String host, String port) {
   }
 
   /**
-   * Returns whether the host consists of digits and dots. Such a host is not a host name, even if
-   * it is not a valid IPv4 address either.
+   * Returns whether the host consists of digits and dots. A numeric host is never a host name, even if it is not a valid IPv4 address.
    */
   public boolean isNumeric() {
     return NUMERIC.matcher(host).matches();
   }
 
-  /** The host as an IP address without its zone; empty for a name or a malformed address. */
+  /** Returns the host as an IP address without the IPv6 zone; empty for a host name or a malformed address. */
   public Optional<IpAddress> ip() {
     Matcher parts = BRACKETS.matcher(host);
     return parts.matches() && parts.group(3).isEmpty()

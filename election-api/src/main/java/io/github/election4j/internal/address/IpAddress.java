@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * An IP address that is parsed and formatted as by {@code InetAddress}. This record does not use
+ * An IP address that is parsed and formatted in the same way as an {@code InetAddress}. This record does not use
  * {@code InetAddress}, because the election logic handles addresses and must not depend on classes
  * that perform I/O.
  *
@@ -27,7 +27,7 @@ public record IpAddress(List<Integer> bytes) {
   private static final int MAX_IPV4_LENGTH = 15;
   private static final int IPV6_BYTES = 16;
 
-  /** The bytes before an IPv4 address that is mapped to IPv6 (RFC 4291, section 2.5.5.2). */
+  /** The prefix of an IPv4-mapped IPv6 address (RFC 4291, section 2.5.5.2). */
   private static final List<Integer> MAPPED = List.of(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff);
 
   public IpAddress {

@@ -12,7 +12,7 @@ import java.util.Map;
 /**
  * Finds loggers that still work while the JVM shuts down.
  *
- * <p>{@code java.util.logging} removes all handlers and levels in a shutdown hook of its own, which
+ * <p>{@code java.util.logging} removes all handlers and levels in its own shutdown hook, which
  * runs at the same time as the hook that closes a member. The reset also removes Spring Boot's
  * bridge to the application's log. Therefore each call of {@link #get} saves the handlers and
  * levels of the library's loggers, and during a shutdown the method returns a {@link SavedLogger}
@@ -23,13 +23,13 @@ import java.util.Map;
  */
 public final class Loggers {
 
-  /** The logger of the core. */
+  /** The name of the core module's logger. */
   public static final String CORE = "io.github.election4j.core";
 
-  /** The logger for those messages of the core that only repeat an election event. */
+  /** The name of the logger for core messages that merely duplicate an {@code ElectionEvent}. */
   public static final String EVENTS = CORE + ".events";
 
-  /** The logger of the socket transport. */
+  /** The name of the socket transport's logger. */
   public static final String SOCKET = "io.github.election4j.transport.socket";
 
   private static volatile Map<String, Logger> saved = Map.of();
@@ -38,11 +38,10 @@ public final class Loggers {
 
   /**
    * Returns the logger for one log message. Do not cache the logger, because a shutdown may begin
-   * before the next message. Like a logger, this method may block, so call it only on a thread that
-   * writes the log.
+   * before the next message. This method may block, just as logging may, so call it only from a thread that writes the log.
    *
    * @param name one of the constants of this class
-   * @return the system logger, or its substitute during a shutdown
+   * @return the system logger, or a substitute logger during a shutdown
    */
   public static Logger get(String name) {
     Logger logger = System.getLogger(name);
@@ -56,7 +55,7 @@ public final class Loggers {
     for (String each : List.of(CORE, EVENTS, SOCKET)) {
       current.put(each, SavedLogger.of(each));
     }
-    // Check after copying, because a shutdown that begins meanwhile leaves the copy incomplete.
+    // Check for a shutdown after copying, because the copy is incomplete if a shutdown began while it was being made.
     if (isJvmShuttingDown()) {
       return saved.getOrDefault(name, logger);
     }
@@ -72,7 +71,7 @@ public final class Loggers {
    */
   public static boolean isJvmShuttingDown() {
     try {
-      // The JDK has no method for this, but removeShutdownHook throws during a shutdown. Otherwise
+      // The JDK has no method to query the shutdown state, but removeShutdownHook throws during a shutdown. Otherwise
       // the call has no effect, because the current thread is not a registered hook.
       Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
       return false;

@@ -21,11 +21,11 @@ import java.util.logging.SocketHandler;
 import java.util.logging.StreamHandler;
 
 /**
- * Writes to the handlers that a logger of {@code java.util.logging} had before the shutdown. The
+ * Writes to the handlers that a {@code java.util.logging} logger had before the shutdown. The
  * JDK closes these handlers, but the console handler and the bridges to other frameworks still work
  * after they are closed. If a handler no longer works, the message is written to standard error.
  *
- * <p>This is the only class of the library that needs the module {@code java.logging}.
+ * <p>This is the only class in the library that needs the {@code java.logging} module.
  */
 record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Handler> handlers)
     implements System.Logger {
@@ -38,7 +38,7 @@ record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Han
     return LogManager.getLogManager().getClass() == LogManager.class;
   }
 
-  /** Copies the level and the handlers of a logger, including those that it inherits. */
+  /** Copies a logger's effective level and its handlers, including inherited handlers. */
   static SavedLogger of(String name) {
     Logger logger = Logger.getLogger(name);
     List<Handler> handlers = new ArrayList<>();
@@ -110,7 +110,7 @@ record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Han
       } else {
         onConsole |= handler instanceof ConsoleHandler && handler.isLoggable(line);
         handler.publish(line);
-        // The handler is closed already, so nothing else would empty its buffer.
+        // The handler is already closed, so nothing else would flush its buffer.
         handler.flush();
         missed |= wasClosed(handler, line);
       }
@@ -122,7 +122,7 @@ record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Han
 
   /**
    * Returns whether a {@link StreamHandler} has been closed; called after publishing to the
-   * handler. A subclass stops writing when it is closed, unless it overrides {@code close}. The
+   * handler. A {@code StreamHandler} subclass stops writing once closed, unless the subclass overrides {@code close}. The
    * handler is considered closed if {@code isLoggable} rejects a record that the handler's level
    * and filter accept.
    */
@@ -135,8 +135,7 @@ record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Han
   }
 
   /**
-   * Returns whether a handler stops writing when it is closed. The result depends on the type and
-   * not on the current state, because an open handler may be closed before it writes the record.
+   * Returns whether a handler stops writing when it is closed. The result is based on the handler's type rather than its current state, because a handler that is still open may be closed before the record is written.
    */
   private static boolean stopsWhenClosed(Handler handler) {
     return handler instanceof FileHandler

@@ -17,8 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The counters, timeouts, eligibility and cautions that a member reports to an operator. {@code
- * PeersReply} has already been released, and can carry these values only in its map of numbers.
+ * The counters, timeouts, eligibility and cautions (warnings about risks) that a member reports to an operator. {@code PeersReply} is released API and cannot be extended, so these values are sent in its map of named numbers.
  * {@link #encode} and {@link #decode} convert to and from that map, so no other code depends on the
  * keys for timeouts, eligibility and cautions. Immutable.
  */
@@ -32,10 +31,10 @@ public final class MemberReport {
   private static final List<String> TIME_KEYS =
       List.of(HEARTBEAT, MIN_TIMEOUT, MAX_TIMEOUT, RPC_TIMEOUT, PROMISE);
 
-  /** The prefix of a key that ends with a reason for ineligibility. The key's value is 1. */
+  /** The key prefix for a reason why the member may not lead. The reason follows the prefix, and the key maps to 1. */
   private static final String NOT_ELIGIBLE = "not-eligible-";
 
-  /** The prefix of a key that ends with the name of a caution. The key's value is 1. */
+  /** The key prefix for an entry of {@link #cautions()}. The caution's name follows the prefix, and the key maps to 1. */
   private static final String CAUTION = "caution-";
 
   /**
@@ -50,7 +49,7 @@ public final class MemberReport {
       Duration rpcTimeout,
       Duration promise) {
 
-    /** Combines a timing with the corresponding lease duration. */
+    /** Creates an instance from a {@link Timing} and the lease duration {@code promise}. */
     public static Times of(Timing timing, Duration promise) {
       return new Times(
           timing.heartbeatInterval(),
@@ -67,8 +66,7 @@ public final class MemberReport {
   private final List<String> cautions;
 
   /**
-   * Creates a report. Drops any counter, for example from a transport, whose key is reserved for
-   * the timeouts, eligibility or cautions.
+   * Creates a report. A counter is dropped if its key is reserved for the timeouts, eligibility or cautions, as may happen with a transport's counters.
    */
   public MemberReport(
       Map<String, Long> counters,
@@ -92,7 +90,7 @@ public final class MemberReport {
     this(counters, times, ineligibility, List.of());
   }
 
-  /** Decodes the map in a {@code PeersReply}, even if the member reports only counters. */
+  /** Decodes the map in a {@code PeersReply}. A map that contains only counters is valid. */
   public static MemberReport decode(Map<String, Long> numbers) {
     Optional<Times> times =
         numbers.keySet().containsAll(TIME_KEYS)
@@ -164,16 +162,15 @@ public final class MemberReport {
   }
 
   /**
-   * Returns the reasons why the member may not lead, such as {@code task-hangs}. A member of a
-   * newer version may report reasons that this version does not define.
+   * Returns the reasons why the member may not lead, such as {@code task-hangs}. A member that runs a newer version may report reasons that this version does not define.
    */
   public List<String> ineligibility() {
     return ineligibility;
   }
 
   /**
-   * Returns the risks that the member has detected although it is working, such as {@code
-   * minority-bootstrap}. A member of a newer version may report names that this version does not
+   * Returns the names of the risks that the member has detected but that do not stop it from working, such as {@code
+   * minority-bootstrap}. A member that runs a newer version may report names that this version does not
    * define.
    */
   public List<String> cautions() {

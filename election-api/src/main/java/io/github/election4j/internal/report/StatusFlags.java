@@ -8,13 +8,11 @@ import io.github.election4j.wire.ControlReply.StatusReply;
 
 /**
  * The flags that a health probe needs regardless of the {@code allow-admin} setting. A {@link
- * StatusReply} is the only reply that every caller can get, and that record has already been
- * released and has no unused field. The flags are therefore encoded as bits in the incarnation of
- * the reply's sender. A member of an older version sends 0 there, so all of its flags are false.
+ * StatusReply} is the only reply that every caller is allowed to request, but that type is released API and has no spare field. The flags are therefore encoded as bits in the sender's {@code incarnation} field. A member that runs an older version sends 0 in that field, so all of its flags are false.
  *
- * @param stalled whether the member is a replica that will not become ready by waiting, because the
+ * @param stalled whether the member is a replica that is not expected to become ready on its own, because the
  *     cluster is full or no leader has appeared within the time that a bootstrap takes
- * @param handingOver whether the member is a leader whose hand-over waits for jobs or tasks
+ * @param handingOver whether the member is a leader that is waiting for jobs or tasks to finish before it hands over
  */
 public record StatusFlags(boolean stalled, boolean handingOver) {
 
@@ -27,7 +25,7 @@ public record StatusFlags(boolean stalled, boolean handingOver) {
     return new StatusFlags((bits & STALLED) != 0, (bits & HANDING_OVER) != 0);
   }
 
-  /** Returns the flags as the value for the sender's incarnation in a {@link StatusReply}. */
+  /** Encodes the flags as the value of the sender's {@code incarnation} field in a {@link StatusReply}. */
   public long encode() {
     return (stalled ? STALLED : 0) | (handingOver ? HANDING_OVER : 0);
   }

@@ -12,14 +12,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Computes the maximum age of an entry in the JVM's address cache from the cache's properties. The
+ * Computes how old an entry in the JVM's DNS cache can be, based on the properties that configure the cache. The
  * JDK reads these properties only once, at its first lookup, and has no API that returns the values
  * in effect.
  */
 public final class AddressCache {
 
   /**
-   * The usual time by which DNS lags outside the JVM: 30 s in the cache of CoreDNS, plus the time
+   * The typical DNS propagation delay outside the JVM: 30 s in the CoreDNS cache, plus the time
    * to publish a pod's address.
    */
   public static final Duration NAME_SERVICE_LAG = Duration.ofSeconds(40);
@@ -27,7 +27,7 @@ public final class AddressCache {
   /** The JDK's default for {@code networkaddress.cache.ttl}. */
   public static final int DEFAULT_SECONDS = 30;
 
-  /** The values of a security property and of the system property that it overrides. */
+  /** A cache time in seconds, as set by a security property and by the equivalent system property. The security property takes precedence. */
   private record Seconds(Optional<Integer> security, Optional<Integer> system) {
 
     Optional<Integer> first() {

@@ -22,8 +22,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Resolves host names in the background, so that a hanging name service does not block callers for
- * long. At most one lookup per name runs at a time, and all elections of the process share its
- * result. Thread-safe.
+ * long. At most one lookup per name runs at a time, and all {@code Election} instances in the process share the result. Thread-safe.
  */
 public final class HostLookups {
 
@@ -92,8 +91,7 @@ public final class HostLookups {
   }
 
   /**
-   * Returns the result of the latest completed lookup, which is empty if that lookup failed. If a
-   * lookup is running, first waits for it until {@code patience} has passed since its start.
+   * Returns the addresses from the latest completed lookup of {@code name}, or an empty list if that lookup failed. If a lookup is in progress, this method first waits until the lookup completes or has been running for {@code patience}.
    */
   List<InetAddress> latest(String name, Duration patience) {
     Lookup lookup = lookups.get(name);
@@ -120,7 +118,7 @@ public final class HostLookups {
 
   /**
    * Returns the host name of this machine, or an empty string if it is unknown. On systems other
-   * than Linux, this method blocks for a name lookup.
+   * than Linux, this method performs a blocking name lookup.
    */
   public static String hostName() {
     try {

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  */
 public final class ReplicaListRules {
 
-  /** How long {@link #fault} waits for the name service. */
+  /** How long {@link #fault} waits for host names to be resolved. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   private static final Pattern LOCALHOST =
@@ -37,12 +37,12 @@ public final class ReplicaListRules {
   private static final Pattern LOCALHOST_AND_PORT =
       Pattern.compile("(?i)localhost(?:\\.localdomain)?\\.?:\\d+");
 
-  /** An entry of the list, and the IP addresses to which it has been resolved so far. */
+  /** A list entry, together with the IP addresses that have been found for the entry so far. */
   private record Resolved(HostPort entry, boolean isLiteral, List<InetAddress> addresses) {
 
     /**
      * Returns whether two entries are spellings of the same address. Unrelated host names do not
-     * match even if they resolve to the same IP address. That can happen temporarily, when one
+     * match even if they resolve to the same IP address. Two names can temporarily resolve to the same address when one
      * machine has taken over the address of another machine and a cache is stale.
      */
     boolean isSpellingOf(Resolved other) {
@@ -57,7 +57,7 @@ public final class ReplicaListRules {
 
   private final boolean isDnsName;
 
-  /** The entries of the form {@code HOST:PORT}. Addresses of other transports are omitted. */
+  /** The entries of the form {@code HOST:PORT}. Entries in other formats, which some transports use, are omitted. */
   private final List<HostPort> entries;
 
   private final HostLookups lookups;
@@ -72,8 +72,7 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Returns the rules for a list. For a supplier or a list of pods, {@code entries} is empty, and
-   * the rules find no errors.
+   * Creates a validator for a replica list. If the list comes from a {@code Supplier} or from Kubernetes pods, {@code entries} is empty, and validation always succeeds.
    */
   public static ReplicaListRules of(List<String> entries, boolean isDnsName) {
     return new ReplicaListRules(entries, isDnsName, HostLookups.SYSTEM, HostLookups::hostName);
@@ -95,8 +94,7 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Returns the entry that matches {@code host} in any spelling, and also matches {@code port} if a
-   * port is given. Returns empty unless exactly one entry matches. Does not perform a name lookup.
+   * Returns the entry with the given host, ignoring differences in spelling, and with the given port if {@code port} is present. Returns empty unless exactly one entry matches. Does not perform a name lookup.
    */
   public Optional<String> onlyEntryAt(String host, Optional<String> port) {
     List<HostPort> found =
@@ -120,8 +118,7 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Returns the error in the list, with advice on how to fix it; empty if the list is valid. Blocks
-   * for lookups, for at most {@link #PATIENCE}.
+   * Returns the error in the list, with advice on how to fix it; empty if the list is valid. Waits at most {@link #PATIENCE} for name lookups.
    *
    * @param onLoopback whether the user intentionally runs the replicas on loopback addresses
    */
@@ -137,9 +134,9 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Validates the list again after it has passed {@link #fault}. {@code listed} is the result of
+   * Revalidates a list in which {@link #fault} found no error. {@code listed} is the result of
    * the latest lookup of the list. This method does not block, so if a name in a fixed list
-   * resolves to new addresses, only the next call detects the change.
+   * resolves to new addresses, the change is not detected until a later call.
    */
   public Optional<String> laterFault(List<Member> listed, boolean onLoopback) {
     if (!isDnsName) {
@@ -218,8 +215,7 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Returns only the addresses of the preferred family, or all addresses if there are none of that
-   * family. A process with both an IPv4 and an IPv6 address would otherwise be listed as two
+   * Returns the addresses of the preferred family (IPv4 or IPv6), or all addresses if none belongs to that family. Without this filter, a process with both an IPv4 and an IPv6 address would be listed as two
    * replicas, but would respond as only one of them.
    */
   public static List<InetAddress> ofOneFamily(

@@ -17,23 +17,21 @@ import java.util.function.Function;
 public final class Setting {
 
   /**
-   * The kind of a setting, which determines the code that reads it and the subcommands that accept
-   * it.
+   * The kind of a setting, which determines what code reads the setting and which subcommands accept it.
    */
   public enum Kind {
     /**
-     * Identifies the member. These settings depend on each other, so they are parsed together and
-     * their rows have no parser.
+     * A setting that identifies the member. These settings depend on each other, so they are parsed together and have no individual parsers.
      */
     IDENTITY,
     /** Read by the transport. */
     TRANSPORT,
-    /** Read by the transport, and an option of every subcommand that connects to a member. */
+    /** A TLS setting. The transport reads it, and every subcommand that connects to a member accepts it as an option. */
     TLS,
     /** Must be the same for all members of a cluster. */
     TIMING,
     BEHAVIOUR,
-    /** Not available as a command-line option, because the command sets the value itself. */
+    /** Not available as a command-line option, because the command-line tool sets the value itself. */
     LIBRARY
   }
 
@@ -50,7 +48,7 @@ public final class Setting {
 
   /**
    * Creates a row. {@code synopsis} is the key followed by a placeholder for the value, as in
-   * {@code state DIR}. For a switch, it is only the key.
+   * {@code state DIR}. For a boolean flag, {@code synopsis} is just the key.
    */
   Setting(Kind kind, String synopsis, String help) {
     int blank = synopsis.indexOf(' ');
@@ -62,7 +60,7 @@ public final class Setting {
 
   /**
    * Sets how the value is parsed and applied to a builder. {@code parser} must report an invalid
-   * value as the parsers in {@link SettingValues} do.
+   * value in the same way as the parsers in {@link SettingValues}.
    */
   <T> Setting reads(Function<String, T> parser, BiConsumer<ElectionBuilder, T> setter) {
     reader = Optional.of(parser.andThen(value -> builder -> setter.accept(builder, value)));
@@ -70,8 +68,7 @@ public final class Setting {
   }
 
   /**
-   * Sets the function that reads the current value from a builder. The default is read from a new
-   * builder with this function, so the table does not have to repeat the default.
+   * Sets the function that reads the current value from a builder. The default value is obtained by applying this function to a new builder, so the table does not have to repeat the default.
    */
   Setting shows(Function<ElectionBuilder, String> value) {
     inForce = Optional.of(value);
@@ -93,7 +90,7 @@ public final class Setting {
     return this;
   }
 
-  /** Marks the value as a comma-separated list, whose command-line option can be repeated. */
+  /** Marks the value as a comma-separated list. The setting's command-line option can be repeated. */
   Setting list() {
     list = true;
     return this;
@@ -106,8 +103,7 @@ public final class Setting {
   }
 
   /**
-   * Returns a function that parses a value and returns an action that applies it to a builder;
-   * empty if the row has no parser.
+   * Returns this setting's parser; empty if the setting has none. The parser converts a string into an action that sets the parsed value on a builder.
    */
   public Optional<Function<String, Consumer<ElectionBuilder>>> reader() {
     return reader;
@@ -121,7 +117,7 @@ public final class Setting {
     return key;
   }
 
-  /** Returns the placeholder for the value, such as {@code DIR}; empty for a switch. */
+  /** Returns the placeholder for the value, such as {@code DIR}; empty for a boolean flag. */
   public String placeholder() {
     return placeholder;
   }
@@ -147,7 +143,7 @@ public final class Setting {
     return variable;
   }
 
-  /** Returns the value of this setting in a builder; empty if it cannot be read from a builder. */
+  /** Returns the value of this setting in a builder; empty if the value cannot be read from a builder. */
   public Optional<String> valueIn(ElectionBuilder builder) {
     return inForce.map(value -> value.apply(builder));
   }

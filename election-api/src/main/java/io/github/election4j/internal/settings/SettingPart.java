@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /**
  * The parts of a setting that a configuration error can refer to, such as the address of one
  * member. Each constant stores the key of the whole setting. The <em>subject</em> of an error is
- * the string in {@code Fault.setting()}. It identifies either one of these parts or a setting in
- * {@link Settings}. The record {@code Fault} has already been released and cannot hold an enum
+ * the string in {@code Fault.setting()}. The subject identifies either a {@code SettingPart} or a setting in
+ * {@link Settings}. {@code Fault} is released API and cannot be changed to hold an enum
  * constant, so validation code gets the subject from {@link #subject()}, and {@link #named} maps
  * the subject back to the constant.
  */
@@ -26,7 +26,7 @@ public enum SettingPart {
   private final String key;
   private final String subject;
 
-  /** A format string whose arguments are the subject and the user's name for the key. */
+  /** The format string for {@link #describe}. Its arguments are the error's subject and the setting's name as the user knows it, such as {@code --member}. */
   private final String phrase;
 
   SettingPart(String key, String subject, String phrase) {
@@ -36,8 +36,7 @@ public enum SettingPart {
   }
 
   /**
-   * Returns the part that a subject refers to, even if {@link #describe} has added the key to the
-   * subject.
+   * Returns the part that an error's subject refers to. Also accepts a subject to which {@link #describe} has added the setting's key.
    */
   public static Optional<SettingPart> named(String subject) {
     return Stream.of(values())
@@ -66,7 +65,7 @@ public enum SettingPart {
 
   /**
    * Describes this part for an error message, for example "member id in --member". {@code ofFault}
-   * is the subject of the error, and {@code name} is the user's name for the setting.
+   * is the subject of the error, and {@code name} is the setting's name as the user knows it.
    */
   public String describe(String ofFault, String name) {
     return phrase.formatted(ofFault, name);

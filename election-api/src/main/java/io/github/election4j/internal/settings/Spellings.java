@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The ways to write a name of several words: {@code task-grace}, {@code taskGrace}, {@code
+ * Handles the different spellings of a multi-word name: {@code task-grace}, {@code taskGrace}, {@code
  * task.grace}, {@code TASK_GRACE} and so on.
  */
 public final class Spellings {
@@ -90,7 +90,7 @@ public final class Spellings {
     return word.isEmpty() ? word : Character.toUpperCase(word.charAt(0)) + word.substring(1);
   }
 
-  /** Returns the known name with the smallest edit distance, up to {@link #MAX_TYPOS}. */
+  /** Returns the known name that is closest to {@code name} by edit distance. Returns empty if no known name is within {@link #MAX_TYPOS} edits. */
   static Optional<String> nearest(String name, Collection<String> known) {
     Optional<String> key = Optional.empty();
     String written = normalize(name);
@@ -101,7 +101,7 @@ public final class Spellings {
     return key;
   }
 
-  /** Whether the edit distance of two words is at most {@code typos}. */
+  /** Returns whether the edit distance between two words is at most {@code typos}. */
   private static boolean isNear(String one, String other, int typos) {
     if (Math.abs(one.length() - other.length()) > typos) {
       return false;

@@ -10,10 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Parses lists of replicas, members and certificate pins, for the builder, the properties and the
- * command. Commas or white space separate the entries, and the list may end with a comma. Quotes or
- * brackets may enclose the list, and quotes may enclose each entry. An unpaired quote or bracket is
- * not removed and makes its entry invalid, because the rest of such a list was probably lost.
+ * Parses lists of replicas, members and certificate pins, as given to the builder, in properties or on the command line. Commas or white space separate the entries, and the list may end with a comma. Quotes or
+ * brackets may enclose the list, and quotes may enclose each entry. An unpaired quote or bracket is kept, which makes the entry that contains it invalid, because the rest of such a list was probably lost.
  */
 public final class WrittenList {
 
@@ -41,15 +39,14 @@ public final class WrittenList {
   }
 
   /**
-   * Returns the entries of a list; never empty. The spelling of each entry is preserved, because a
-   * replica's id in protocol messages is derived from that spelling.
+   * Splits a list into its entries, and always returns at least one entry. Each entry is kept exactly as written, because a replica's id in protocol messages is derived from the written form.
    */
   public static List<String> entries(String text) {
     return splitAtCommas(unwrap(text)).stream().flatMap(WrittenList::splitAtBlanks).toList();
   }
 
   /**
-   * Returns whether a comma follows the only entry. Such a list is probably truncated: the other
+   * Returns whether the list consists of a single entry followed by a comma. Such a list is probably truncated: the other
    * entries are usually on the following lines, or in a variable that is not set.
    */
   public static boolean isCut(String text) {
@@ -57,8 +54,7 @@ public final class WrittenList {
   }
 
   /**
-   * Returns a description of the expected syntax, for an error message, if an entry contains a
-   * semicolon as a separator or an unpaired quote. Otherwise returns empty.
+   * Checks an entry for an unpaired quote, or for a semicolon that is used as a separator. If either is found, returns a description of the expected syntax for an error message. Otherwise returns empty.
    */
   public static Optional<String> punctuationRule(String entry) {
     if (SEMICOLON_AFTER_PORT.matcher(entry).find()) {
