@@ -16,9 +16,8 @@ import java.util.function.UnaryOperator;
 /**
  * The members of a cluster, with a totally ordered id. Immutable.
  *
- * @param id the term of the leader that wrote the configuration, and its version
- * @param origin identifies the first configuration of the cluster, which makes it possible to
- *     detect initial members with different lists, and members of different clusters; {@link
+ * @param id the configuration's id: the term of the leader that wrote the configuration, and a version number
+ * @param origin identifies the cluster's first configuration. The value is used to detect initial members that were started with different lists, and members of different clusters. The value is {@link
  *     #UNKNOWN_ORIGIN} for a joining member
  * @param members voters and observers, ordered by id; each id occurs once
  * @since 0.1
@@ -28,7 +27,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   /** The value of {@link #origin()} for a configuration that does not belong to a cluster yet. */
   public static final long UNKNOWN_ORIGIN = 0;
 
-  /** The empty configuration of a joining member, which does not even contain that member. */
+  /** The empty configuration of a joining member, which does not contain any member, not even the joining member itself. */
   public static final Configuration NONE = new Configuration(ConfigurationId.NONE, List.of());
 
   /**
@@ -43,7 +42,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   /**
    * Creates a configuration whose origin is {@link #UNKNOWN_ORIGIN}.
    *
-   * @param id the term of the leader that wrote the configuration, and its version
+   * @param id the configuration's id: the term of the leader that wrote the configuration, and a version number
    * @param members voters and observers; each id occurs once
    */
   public Configuration(ConfigurationId id, List<ConfigurationMember> members) {
@@ -90,7 +89,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
    * Returns the member with the given id.
    *
    * @param memberId the id to look for
-   * @return the member, or empty if the configuration does not contain it
+   * @return the member, or empty if the configuration has no member with that id
    */
   public Optional<ConfigurationMember> member(String memberId) {
     int index = indexOf(memberId);
@@ -101,7 +100,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
    * Returns whether the configuration contains the member, as a voter or as an observer.
    *
    * @param memberId the id to look for
-   * @return true if it is a member
+   * @return true if the id belongs to a member
    */
   public boolean names(String memberId) {
     return indexOf(memberId) >= 0;
@@ -111,7 +110,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
    * Returns whether the member votes.
    *
    * @param memberId the id to look for
-   * @return true if it is a voter
+   * @return true if the id belongs to a voter
    */
   public boolean isVoter(String memberId) {
     int index = indexOf(memberId);
@@ -186,9 +185,9 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   }
 
   /**
-   * Returns a copy with the same id, in which a function has replaced each member.
+   * Returns a copy with the same id, in which each member is replaced by the result of applying {@code change} to that member.
    *
-   * @param change maps each member to its new form
+   * @param change maps each member to its replacement
    * @return the configuration with the changed members
    */
   public Configuration mapMembers(UnaryOperator<ConfigurationMember> change) {

@@ -13,13 +13,13 @@ package io.github.election4j.wire;
  *
  * @param term the term of the leader that wrote the configuration; 0 for the first configuration,
  *     which no leader wrote
- * @param version increases with each change of the configuration; 0 only for a member without a
+ * @param version increases with each configuration change; 0 only for a member without a
  *     configuration
  * @since 0.1
  */
 public record ConfigurationId(long term, long version) implements Comparable<ConfigurationId> {
 
-  /** The id of the empty configuration of a joining member. It is older than any other id. */
+  /** The id of the empty configuration of a joining member. This id is older than any other id. */
   public static final ConfigurationId NONE = new ConfigurationId(0, 0);
 
   /** The id of a cluster's first configuration. */
@@ -61,7 +61,7 @@ public record ConfigurationId(long term, long version) implements Comparable<Con
     return compareTo(other) > 0;
   }
 
-  /** Returns the text form: {@code term.version}. */
+  /** Returns this id in the form {@code term.version}. */
   @Override
   public String toString() {
     return term + "." + version;

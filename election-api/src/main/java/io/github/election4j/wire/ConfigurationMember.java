@@ -15,7 +15,7 @@ import io.github.election4j.internal.address.HostPort;
  *     voter a witness, which votes and never leads
  * @param voter whether the member votes; an observer only follows the leader
  * @param identity the random number that identified the member's state directory when the member
- *     first confirmed a configuration, or one of the constants of this record
+ *     first confirmed a configuration, or one of the {@code _IDENTITY} constants
  * @since 0.1
  */
 public record ConfigurationMember(
@@ -23,8 +23,7 @@ public record ConfigurationMember(
 
   /**
    * The value of {@link #identity()} for an initial member that has not confirmed a configuration
-   * yet. Until the member confirms a configuration, the priority that it states in its own messages
-   * applies.
+   * yet. Until the member confirms a configuration, its priority is taken from its own messages.
    */
   public static final long UNKNOWN_IDENTITY = 0;
 
@@ -80,7 +79,7 @@ public record ConfigurationMember(
   /**
    * Returns whether the member has confirmed a configuration, so that its state directory is known.
    *
-   * @return false for an initial member or a new member that has not confirmed a configuration yet
+   * @return false if the member, whether initial or added later, has not confirmed a configuration yet
    */
   public boolean isIdentified() {
     return identity != UNKNOWN_IDENTITY && identity != EXPECTED_IDENTITY;
@@ -130,7 +129,7 @@ public record ConfigurationMember(
   }
 
   /**
-   * Returns the id for display, with the kind of member unless it is a normal voter.
+   * Returns the member's id for display, followed by "(witness)" or "(observer)" if the member is not a normal voter.
    *
    * @return for example {@code a}, {@code b (witness)}
    */
@@ -139,17 +138,16 @@ public record ConfigurationMember(
   }
 
   /**
-   * Returns whether this member may lead: a voter that is not a witness.
+   * Returns whether this member may lead, that is, whether it is a voter but not a witness.
    *
-   * @return true for a voter of priority above 0
+   * @return true for a voter with a priority above 0
    */
   public boolean mayLead() {
     return kind() == MemberKind.VOTER;
   }
 
   /**
-   * Returns the components as text, with the identity masked, because the identity authenticates a
-   * member.
+   * Returns a string representation in which the identity is masked, because the identity is used to authenticate the member.
    */
   @Override
   public String toString() {

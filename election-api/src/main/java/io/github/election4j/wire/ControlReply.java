@@ -52,8 +52,7 @@ public sealed interface ControlReply extends Reply {
    * The reply to a {@link ControlRequest.PeersRequest}: a member's view of each other member.
    *
    * @param memberId the id of the answering member
-   * @param diagnosis why the member has no leader, why the leader does not reach the member, or
-   *     which job its hand-over is waiting for, as human-readable text; empty if there is nothing
+   * @param diagnosis why the member has no leader, why the leader cannot reach the member, or which job the member's hand-over is waiting for, as human-readable text; empty if there is nothing
    *     to report
    * @param peers the other members
    * @param counters the counters since the member started, by name; at most {@link
@@ -93,8 +92,7 @@ public sealed interface ControlReply extends Reply {
    *
    * @param outcome whether the command was carried out, and if not, why
    * @param detail a human-readable sentence
-   * @param leader the id of the leader, if known to the member, for an admin command that only the
-   *     leader accepts
+   * @param leader the leader's id, if the member knows it and the command must be sent to the leader
    * @since 0.1
    */
   record OrderReply(Outcome outcome, String detail, Optional<String> leader)
@@ -138,9 +136,9 @@ public sealed interface ControlReply extends Reply {
     }
 
     /**
-     * Returns the code of this outcome on the wire.
+     * Returns the code that represents this outcome in the wire format.
      *
-     * @return 0 to 255, never changed once published
+     * @return a code from 0 to 255, which never changes once it has been released
      */
     public int code() {
       return code;

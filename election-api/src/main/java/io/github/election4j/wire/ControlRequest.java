@@ -21,8 +21,7 @@ public sealed interface ControlRequest extends Request {
   record StatusRequest() implements ControlRequest {}
 
   /**
-   * Asks a member for its view of each other member, and why it has no leader. Only callers that
-   * may send admin commands get an answer, because the answer contains addresses.
+   * Asks a member for its view of each other member, and why it has no leader. The request is restricted to callers that may send admin commands, because the reply contains addresses.
    *
    * @since 0.1
    */
@@ -50,7 +49,7 @@ public sealed interface ControlRequest extends Request {
   }
 
   /**
-   * Asks a member to forget its leader and to wait for an election, as after a start.
+   * Asks a member to forget its leader and to wait for an election, as it does at startup.
    *
    * @since 0.1
    */

@@ -9,7 +9,7 @@ import java.util.Objects;
 
 /**
  * A message between two members that consists of a kind and a body of bytes. The content is opaque
- * to a transport. The engine uses envelopes for everything that is not part of the election itself,
+ * to a transport. The engine uses envelopes for everything that is not part of the election protocol,
  * such as the records of scheduled jobs. Immutable.
  *
  * @see io.github.election4j.spi.EnvelopeTransport
@@ -29,7 +29,7 @@ public final class Envelope {
   /**
    * Creates an envelope.
    *
-   * @param sender the id of the member that sends it; not null
+   * @param sender the id of the sending member; not null
    * @param kind identifies the format of the body; 0 to 65,535
    * @param body at most {@link #MAX_BODY_BYTES} bytes, which are copied; not null
    * @throws IllegalArgumentException if an argument is out of bounds
@@ -43,7 +43,7 @@ public final class Envelope {
 
   /**
    * Returns the member id that the sender has put into this envelope. The engine compares this id
-   * with the caller that the transport reports.
+   * with the caller's identity as reported by the transport.
    *
    * @return a member id
    */

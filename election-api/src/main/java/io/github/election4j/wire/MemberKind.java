@@ -24,7 +24,7 @@ public enum MemberKind {
   }
 
   /**
-   * Returns the name of the kind, for display and for JSON.
+   * Returns the name of this kind, for display and for JSON output.
    *
    * @return one word in lower case, which never changes
    */

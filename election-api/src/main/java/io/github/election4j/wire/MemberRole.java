@@ -5,7 +5,7 @@
 package io.github.election4j.wire;
 
 /**
- * The role of a member, as reported in a status reply. The constants are those of {@code
+ * The role of a member, as reported in a status reply. The constants match those of {@code
  * io.github.election4j.Role}; the codes are part of the wire format.
  *
  * @since 0.1
@@ -36,9 +36,9 @@ public enum MemberRole {
   }
 
   /**
-   * Returns the code of this role on the wire.
+   * Returns the code that represents this role in the wire format.
    *
-   * @return 0 to 255, never changed once published
+   * @return a code from 0 to 255, which never changes once it has been released
    */
   public int code() {
     return code;

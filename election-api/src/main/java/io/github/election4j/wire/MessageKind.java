@@ -4,7 +4,7 @@
  */
 package io.github.election4j.wire;
 
-/** The codes of the kinds of messages on the wire. A published code never changes. */
+/** The codes that identify the message types in the wire format. A code never changes once it has been released. */
 final class MessageKind {
 
   static final int PRE_VOTE_REQUEST = 0x01;

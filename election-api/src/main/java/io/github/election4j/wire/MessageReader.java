@@ -14,8 +14,7 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * Reads the fields of each kind of message, in the order of {@link MessageWriter}. The constructors
- * of the messages check the bounds and throw {@link IllegalArgumentException}.
+ * Reads the fields of each kind of message, in the order in which {@link MessageWriter} writes them. The message constructors check the bounds and throw {@link IllegalArgumentException}.
  */
 final class MessageReader {
 
@@ -99,7 +98,7 @@ final class MessageReader {
   }
 
   /**
-   * Reads a role, which is normally a code. Members of early versions write the role's name as a
+   * Reads a role, which is normally encoded as a one-byte code. Members that run early versions write the role's name as a
    * string instead. The bytes of such a string cannot be mistaken for a code followed by a term.
    */
   private MemberRole readRole() throws WireFormatException {

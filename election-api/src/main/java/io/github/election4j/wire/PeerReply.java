@@ -12,7 +12,7 @@ package io.github.election4j.wire;
 public sealed interface PeerReply extends Reply {
 
   /**
-   * Returns the sender, term, round and verdict.
+   * Returns the header, which contains the sender, term, round number and verdict.
    *
    * @return the header
    */
@@ -30,15 +30,15 @@ public sealed interface PeerReply extends Reply {
   /**
    * The answer to {@link PeerRequest.PreVoteRequest}.
    *
-   * @param header granted if the requester would get the vote
+   * @param header the reply header; its verdict is {@code GRANTED} if the requester would get the vote
    * @since 0.1
    */
   record PreVoteReply(ReplyHeader header) implements PeerReply {}
 
   /**
-   * The answer to {@link PeerRequest.VoteRequest}. It is sent only after the vote is durable.
+   * The answer to {@link PeerRequest.VoteRequest}. The reply is not sent until the vote is durable.
    *
-   * @param header granted if the candidate got the vote
+   * @param header the reply header; its verdict is {@code GRANTED} if the candidate got the vote
    * @param remainingPromiseNanos how much longer the voter is committed to the lease of any other
    *     leader; in nanoseconds, measured by the voter's clock at the moment of the reply
    * @since 0.1
@@ -54,7 +54,7 @@ public sealed interface PeerReply extends Reply {
   /**
    * The answer to {@link PeerRequest.Heartbeat}.
    *
-   * @param header granted if the follower accepts this leader and has committed to the leader's
+   * @param header the reply header; its verdict is {@code GRANTED} if the follower accepts this leader and has committed to the leader's
    *     lease
    * @param configurationId the id of the configuration that the follower has stored durably
    * @since 0.1
@@ -64,7 +64,7 @@ public sealed interface PeerReply extends Reply {
   /**
    * The answer to {@link PeerRequest.TimeoutNow}.
    *
-   * @param header granted if the successor starts an election
+   * @param header the reply header; its verdict is {@code GRANTED} if the successor starts an election
    * @since 0.1
    */
   record TimeoutNowReply(ReplyHeader header) implements PeerReply {}

@@ -12,11 +12,10 @@ import java.util.OptionalLong;
  *
  * @param id the id of the other member
  * @param address the address that requests are sent to
- * @param contact the time since the other member's last message, and how long its answers take
+ * @param contact the time since the other member's last message, and the round-trip time to that member
  * @param trouble why the other member cannot help to elect a leader, as human-readable text; empty
  *     if no reason is known
- * @param useless whether votes are ignored because of the problem in {@code trouble}, although the
- *     other member responds
+ * @param useless whether the other member responds, but the problem in {@code trouble} (a replaced state directory) prevents votes from being counted
  * @since 0.1
  */
 public record PeerReport(
@@ -39,9 +38,8 @@ public record PeerReport(
   /**
    * The time since the latest message from a member, and the latest round-trip time to that member.
    *
-   * @param sinceNanos the time since its last message, in nanoseconds; empty if there was none
-   * @param roundTripNanos the round trip of its latest answer, in nanoseconds; empty if it has not
-   *     answered
+   * @param sinceNanos the time since the member's latest message, in nanoseconds; empty if there was none
+   * @param roundTripNanos the round-trip time of the latest answered request, in nanoseconds; empty if the member has never replied
    * @since 0.1
    */
   public record Contact(OptionalLong sinceNanos, OptionalLong roundTripNanos) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 public sealed interface PeerRequest extends Request {
 
   /**
-   * Returns the sender, term and round.
+   * Returns the header, which contains the sender, term and round number.
    *
    * @return the header
    */
@@ -41,15 +41,12 @@ public sealed interface PeerRequest extends Request {
   }
 
   /**
-   * A candidate's request for a vote in its term (Raft 5.2). The request also asks for a
-   * <em>promise</em>, which is the voter's commitment to the candidate's lease.
+   * A candidate's request for a vote in its term (Raft 5.2). The request also asks the voter to grant the candidate a lease. Such a grant is called a <em>promise</em>.
    *
    * @param header contains the term of the campaign
    * @param configuration the sender's configuration
-   * @param promiseNanos how long the receiver must not help any other member become active, in
-   *     nanoseconds of its own clock
-   * @param release after a hand-over, the previous leader's {@link Release}, which cancels the
-   *     promises made to that leader in that leader's term
+   * @param promiseNanos how long the receiver must not help any other member become active, in nanoseconds as measured by the receiver's clock
+   * @param release after a hand-over, the previous leader's {@link Release}, which cancels the leases that the voters granted to the previous leader in its term
    * @since 0.1
    */
   record VoteRequest(
@@ -66,14 +63,12 @@ public sealed interface PeerRequest extends Request {
   }
 
   /**
-   * A leader's heartbeat (Raft 5.2). The heartbeat also asks for a <em>promise</em>, which is the
-   * receiver's commitment to the leader's lease.
+   * A leader's heartbeat (Raft 5.2). The heartbeat also asks the receiver to grant or renew the leader's lease. Such a grant is called a <em>promise</em>.
    *
    * @param header contains the leader's term
-   * @param promiseNanos how long the receiver must not help any other member become active, in
-   *     nanoseconds of its own clock
+   * @param promiseNanos how long the receiver must not help any other member become active, in nanoseconds as measured by the receiver's clock
    * @param configurationId the id of the leader's configuration
-   * @param configuration the configuration itself, for a receiver that has not confirmed it yet
+   * @param configuration the configuration itself, included if the receiver has not confirmed this configuration yet
    * @since 0.1
    */
   record Heartbeat(
@@ -97,12 +92,11 @@ public sealed interface PeerRequest extends Request {
   }
 
   /**
-   * A leader that has stopped being active asks its successor to campaign at once, without a
+   * A request from an outgoing leader, which has stopped being active, that asks the successor to start an election immediately, without a
    * pre-vote (thesis 3.10).
    *
-   * @param header contains the term of the earlier leader
-   * @param release the statement that the leader has given up its lease, which the successor
-   *     forwards to the voters
+   * @param header contains the outgoing leader's term
+   * @param release the statement that the leader has given up its lease; the successor forwards this statement to the voters
    * @param unfinished the target members of an unfinished membership change. If the last step of a
    *     change removes the leader, the successor performs that step
    * @since 0.1
@@ -125,7 +119,7 @@ public sealed interface PeerRequest extends Request {
    * A leader's statement that it has permanently stopped being active in a term. The release frees
    * the voters from their commitments to that leader's lease in that term.
    *
-   * @param leader the id of that leader
+   * @param leader the id of the leader that has released its lease
    * @param term the released term
    * @since 0.1
    */

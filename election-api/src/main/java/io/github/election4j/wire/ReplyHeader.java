@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param sender the answering member
  * @param term the answering member's term after it processed the request
  * @param round the {@linkplain RequestHeader#round() round number} of the request
- * @param verdict granted, or the reason for the refusal
+ * @param verdict {@link Verdict#GRANTED}, or the reason for the refusal
  * @param hints information that the requester may not have yet
  * @since 0.1
  */
@@ -34,14 +34,12 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
    *
    * @param leader the leader known to the answering member, so that a requester with partial
    *     connectivity learns of that leader
-   * @param configuration the answering member's configuration, if it is newer than the
-   *     configuration of the request, or if the two members have different initial members ({@link
+   * @param configuration the answering member's configuration, if it is newer than the requester's configuration, or if the two members have different initial members ({@link
    *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, early pre-release versions
    *     (previews 1 to 3) forward the member list of a third member here, and the requester ignores
    *     that list
    * @param incarnation the latest known {@linkplain Sender#incarnation() incarnation} (start
-   *     counter) of the requester, if the request was refused because it comes from an earlier
-   *     incarnation
+   *     counter) of the requester, if the request was refused because an earlier incarnation sent it
    * @since 0.1
    */
   public record Hints(

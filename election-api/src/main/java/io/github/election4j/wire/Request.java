@@ -5,7 +5,7 @@
 package io.github.election4j.wire;
 
 /**
- * A message that asks a member for one {@link Reply}.
+ * A message to which a member responds with a single {@link Reply}.
  *
  * @since 0.1
  */

@@ -7,12 +7,11 @@ package io.github.election4j.wire;
 /**
  * The sender of a message.
  *
- * @param id the member id of the sender
+ * @param id the sender's member id
  * @param incarnation a number that increases with each start of the sender's process; messages with
  *     an outdated incarnation have no effect
  * @param identity the random number that identifies the sender's state directory
- * @param priority the priority setting of the sender; for an initial member, this value applies
- *     until a configuration records the priority
+ * @param priority the sender's configured priority; for an initial member, this value applies until the leader records the priority in a configuration
  * @since 0.1
  */
 public record Sender(String id, long incarnation, long identity, int priority) {
@@ -30,7 +29,7 @@ public record Sender(String id, long incarnation, long identity, int priority) {
   /**
    * Creates a sender with the default priority.
    *
-   * @param id the member id of the sender
+   * @param id the sender's member id
    * @param incarnation increases with each start of the sender's process
    * @param identity the identity of the sender's state directory
    */
@@ -57,8 +56,7 @@ public record Sender(String id, long incarnation, long identity, int priority) {
   }
 
   /**
-   * Returns the components as text, with the identity masked, because the identity authenticates a
-   * member.
+   * Returns a string representation in which the identity is masked, because the identity is used to authenticate the member.
    */
   @Override
   public String toString() {

@@ -5,7 +5,7 @@
 package io.github.election4j.wire;
 
 /**
- * The answer of a member to a request: granted, or the reason for the refusal. The codes are part
+ * A member's decision on a request: either {@link #GRANTED}, or the reason for the refusal. The codes are part
  * of the wire format.
  *
  * @since 0.1
@@ -33,8 +33,7 @@ public enum Verdict {
   /** The answering member is not a voter. */
   NOT_A_VOTER(7),
   /**
-   * The message comes from an old process of the sender: the sender has restarted since, and has a
-   * higher {@link Sender#incarnation()}.
+   * The message was sent before the sender's latest restart, so it carries an outdated {@link Sender#incarnation()}.
    */
   STALE_INCARNATION(8),
   /**
@@ -47,7 +46,7 @@ public enum Verdict {
   /**
    * The answering member cannot grant the request at present. This happens, for example, if that
    * member is starting, closed or failed, has just restarted, or has found initial members with a
-   * different member list. It also happens if an older process with the sender's id may still be
+   * different member list. This verdict is also returned if an older process with the sender's id may still be
    * running.
    */
   UNAVAILABLE(11),
@@ -72,9 +71,9 @@ public enum Verdict {
   }
 
   /**
-   * Returns the code of this verdict on the wire.
+   * Returns the code that represents this verdict in the wire format.
    *
-   * @return 0 to 255, never changed once published
+   * @return a code from 0 to 255, which never changes once it has been released
    */
   public int code() {
     return code;

@@ -7,15 +7,12 @@ package io.github.election4j.wire;
 import java.util.Optional;
 
 /**
- * The state that a member must still have after a crash. It is written as one record, so that a
- * vote and its configuration become durable together.
+ * A member's persistent state, which must survive a crash. The state is written as one record, so that the vote and the configuration become durable together.
  *
  * @param ballot the term, and the vote cast in that term
- * @param configuration the newest configuration installed
- * @param longestPromiseNanos an upper bound, in nanoseconds, on the length of any promise (a
- *     commitment to a leader's lease) that may still be valid; a later record may have a lower
- *     value. A restarted member has forgotten its promises and assumes that a promise of this
- *     length is still valid
+ * @param configuration the newest configuration that the member has adopted
+ * @param longestPromiseNanos an upper bound, in nanoseconds, on the duration of any lease that this member has granted to a leader and that may still be valid; a later record may have a lower
+ *     value. A restarted member has forgotten which leases it granted, so it assumes that a lease of this duration is still valid
  * @param incarnation the start counter, which is at least the number of times that the member has
  *     started with this record
  * @param identity the random number that identifies this state directory; a wiped disk gets a new
@@ -41,8 +38,7 @@ public record VoteRecord(
   }
 
   /**
-   * Returns the components as text, with the identity masked, because the identity authenticates a
-   * member.
+   * Returns a string representation in which the identity is masked, because the identity is used to authenticate the member.
    */
   @Override
   public String toString() {

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Encodes and decodes the messages of one group. A transport needs only this class to carry them.
+ * Encodes and decodes the messages of one group. This is the only class that a transport needs in order to carry the messages.
  * Immutable; all methods are thread-safe and none blocks.
  *
  * <p>The bytes begin with the magic {@code E4JM}, the protocol version (one byte), the kind of
@@ -18,8 +18,7 @@ import java.nio.charset.StandardCharsets;
  * An optional field is preceded by a flag of 0 or 1. A message has exactly one encoding. The bytes
  * do not contain the total length: a transport over a byte stream must send the length first.
  *
- * <p>Decoding any bytes returns a message or throws a {@link WireFormatException}, never another
- * exception. Decoding allocates at most a small multiple of the size of its input.
+ * <p>For any input, decoding either returns a message or throws a {@link WireFormatException}; no other exception is thrown. Decoding allocates at most a small multiple of the size of its input.
  *
  * @since 0.1
  */
@@ -87,7 +86,7 @@ public final class WireCodec {
    *
    * @param bytes one whole envelope; not null. The array is neither modified nor retained
    * @return the envelope
-   * @throws WireFormatException as {@link #decode(byte[])}, and if the message is not an envelope
+   * @throws WireFormatException in the same cases as {@link #decode(byte[])}, and if the message is not an envelope
    */
   public Envelope decodeEnvelope(byte[] bytes) throws WireFormatException {
     requireSize(bytes.length);
@@ -126,7 +125,7 @@ public final class WireCodec {
    * @param bytes one whole message from the position to the limit; not null. The buffer is not
    *     retained, and its position, limit and contents do not change
    * @return the message
-   * @throws WireFormatException as {@link #decode(byte[])}
+   * @throws WireFormatException in the same cases as {@link #decode(byte[])}
    */
   public Message decode(ByteBuffer bytes) throws WireFormatException {
     int length = bytes.remaining();
@@ -144,7 +143,7 @@ public final class WireCodec {
    *
    * @param bytes one whole message; not null. The array is neither modified nor retained
    * @return the request
-   * @throws WireFormatException as {@link #decode(byte[])}, and if the message is a reply
+   * @throws WireFormatException in the same cases as {@link #decode(byte[])}, and if the message is a reply
    */
   public Request decodeRequest(byte[] bytes) throws WireFormatException {
     if (decode(bytes) instanceof Request request) {
@@ -158,7 +157,7 @@ public final class WireCodec {
    *
    * @param bytes one whole message; not null. The array is neither modified nor retained
    * @return the reply
-   * @throws WireFormatException as {@link #decode(byte[])}, and if the message is a request
+   * @throws WireFormatException in the same cases as {@link #decode(byte[])}, and if the message is a request
    */
   public Reply decodeReply(byte[] bytes) throws WireFormatException {
     if (decode(bytes) instanceof Reply reply) {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.Objects;
 
 /**
- * Thrown if bytes are not a valid message, or are a message that this member does not accept.
+ * Thrown if the input is not a valid message, or is a message that this member does not accept.
  *
  * @since 0.1
  */
@@ -17,7 +17,7 @@ public final class WireFormatException extends IOException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * The ways in which bytes can fail to be a valid message.
+   * The kinds of decoding error.
    *
    * @since 0.1
    */
@@ -36,7 +36,7 @@ public final class WireFormatException extends IOException {
     TRUNCATED,
     /** A length exceeds its bound, or more bytes follow the last field. */
     OVERSIZED,
-    /** A value is out of the bounds of its field. */
+    /** A field's value is out of range. */
     BAD_VALUE
   }
 
@@ -57,7 +57,7 @@ public final class WireFormatException extends IOException {
   /**
    * Returns the kind of error.
    *
-   * @return never null
+   * @return the kind of error; never null
    */
   public Fault fault() {
     return fault;

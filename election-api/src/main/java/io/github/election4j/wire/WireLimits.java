@@ -14,13 +14,13 @@ package io.github.election4j.wire;
  */
 public final class WireLimits {
 
-  /** The longest member id, group name or similar name, in bytes of UTF-8. */
+  /** The maximum length of a member id, a group name or a similar name, in bytes of UTF-8. */
   public static final int MAX_NAME_BYTES = 128;
 
-  /** The longest member address, in bytes of UTF-8. */
+  /** The maximum length of a member's address, in bytes of UTF-8. */
   public static final int MAX_ADDRESS_BYTES = 512;
 
-  /** The longest human-readable text (a reason, a failure), in bytes of UTF-8. */
+  /** The maximum length of human-readable text, such as a reason or a failure message, in bytes of UTF-8. */
   public static final int MAX_TEXT_BYTES = 4_096;
 
   /**
@@ -43,13 +43,13 @@ public final class WireLimits {
   /** The highest priority of a member; a priority of 0 makes a member a witness. */
   public static final int MAX_PRIORITY = 1_000_000;
 
-  /** The largest encoded message, in bytes. */
+  /** The maximum size of an encoded message, in bytes. */
   public static final int MAX_MESSAGE_BYTES = 256 * 1_024;
 
-  /** The largest encoded vote record, in bytes. */
+  /** The maximum size of an encoded vote record, in bytes. */
   public static final int MAX_RECORD_BYTES = 192 * 1_024;
 
-  /** A description of the rule of {@link #isName}, for error messages. */
+  /** A description of the rule that {@link #isName} checks, for error messages. */
   public static final String NAME_RULE =
       "expected 1 to "
           + MAX_NAME_BYTES
@@ -58,12 +58,12 @@ public final class WireLimits {
   private WireLimits() {}
 
   /**
-   * Returns whether a string is a valid name of a member or a group. Messages and vote records may
+   * Returns whether a string is a valid member id or group name. Messages and vote records may
    * contain only such names. Names also appear in commands ({@code ID=HOST:PORT}), logs and
    * certificates, so characters with a special meaning there are not allowed.
    *
    * @param name the string to check; not null
-   * @return true if it follows {@link #NAME_RULE}
+   * @return true if the string follows {@link #NAME_RULE}
    */
   public static boolean isName(String name) {
     int length = name.length();
@@ -115,7 +115,7 @@ public final class WireLimits {
   }
 
   /**
-   * Returns the length of a string in UTF-8. The string is not encoded, because this method runs
+   * Returns a string's length in UTF-8 bytes. For speed, the length is computed without encoding the string, because this method runs
    * for every decoded message.
    */
   private static int utf8Length(String what, String text) {

@@ -12,8 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads big-endian fields from untrusted bytes. Each read is checked against the remaining bytes,
- * and each length against its bound, before any memory is allocated for it.
+ * Reads big-endian fields from untrusted bytes. Before allocating memory for a field, the reader checks that the field's length is within its limit and that enough bytes remain.
  */
 final class WireReader {
 
@@ -31,7 +30,7 @@ final class WireReader {
     this.end = offset + length;
   }
 
-  /** Reads a number from 0 to 255. */
+  /** Reads an unsigned byte (0 to 255). */
   int readByte() throws WireFormatException {
     return Byte.toUnsignedInt(bytes[advance(Byte.BYTES)]);
   }
@@ -45,7 +44,7 @@ final class WireReader {
     return value == 1;
   }
 
-  /** Reads a number from 0 to 65,535. */
+  /** Reads an unsigned 16-bit number (0 to 65,535). */
   int readShort() throws WireFormatException {
     return Short.toUnsignedInt((short) SHORTS.get(bytes, advance(Short.BYTES)));
   }
@@ -71,8 +70,7 @@ final class WireReader {
   }
 
   /**
-   * Reads human-readable text or an address. Refuses control characters, so that the text is safe
-   * to print; correct members send none.
+   * Reads human-readable text or an address. Refuses control characters, so that the text is safe to print. A correct member never sends control characters.
    */
   String readText(String what, int maxBytes) throws WireFormatException {
     String text = readBounded(what, maxBytes);

@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * The messages of an election, the durable record of a member, and their binary encodings.
+ * The messages of the election protocol, a member's durable vote record, and the binary encodings of both.
  *
  * <p>All types are immutable values. Their constructors throw {@link
  * java.lang.IllegalArgumentException} if a value is out of bounds. A transport needs only {@link
