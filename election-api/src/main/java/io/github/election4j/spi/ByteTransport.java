@@ -16,13 +16,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A transport that carries only bytes, which is the easiest way to run elections over a web server,
+ * A transport that sends and receives plain byte arrays. Implementing this interface is the easiest way to run elections over a web server,
  * a message broker or an RPC library. Implement {@link #name}, {@link #call} and {@link #serve},
  * and use the class like any other {@link TransportProvider}.
  *
  * <p>The library encodes the messages, matches each reply to its request, enforces timeouts, and
  * rejects malformed or oversized messages. All features work over such a transport, including the
- * records of scheduled jobs, many elections at one address, and the {@code election} command.
+ * records of scheduled jobs, many groups at one address, and the {@code election} command.
  *
  * <p>A message may be lost, delayed, duplicated or reordered, but must not be changed. All methods
  * must be thread-safe. Check an implementation with {@code ByteTransportContract} from the test
@@ -37,49 +37,44 @@ public interface ByteTransport extends TransportProvider {
 
   /**
    * Sends a request and waits for the reply. Each call has its own thread, which is usually a
-   * virtual thread. The library interrupts that thread when the timeout has passed or the election
-   * closes. The method must also work without {@link #serve}, because the {@code election} command
-   * sends requests but serves none.
+   * virtual thread. The library interrupts that thread when the timeout has passed or the {@code Election} is closed. The method must also work without {@link #serve}, because the {@code election} command
+   * sends requests but does not serve any.
    *
-   * @param address the receiver's address, as in the list of members. Resolve it in each call,
+   * @param address the receiver's address, as in the list of members. Resolve the address in each call,
    *     because a host name can move to another machine
    * @param request the bytes for the receiver's {@link Handler}
    * @param timeout how long the library waits for the reply; positive
-   * @return the bytes that the handler has returned; null if no reply came
-   * @throws Exception if no reply came. Operators see the exception's message
+   * @return the bytes that the handler returned; null if no reply arrived
+   * @throws Exception if no reply arrived. Operators see the exception's message
    */
   byte[] call(String address, byte[] request, Duration timeout) throws Exception;
 
   /**
    * Starts listening at an address and passing the received requests to a handler. Returns as soon
-   * as requests can be received. The elections of a process that have the same address and the same
-   * {@linkplain #name transport name} share one call of this method.
+   * as requests can be received. This method is called only once for all {@code Election} instances in a process that have the same address and the same {@linkplain #name transport name}.
    *
    * <p><b>Fail if another process already serves the address,</b> if the transport can detect this.
    * Two processes with the same address act as the same member, so two leaders can be active.
    *
    * @param address this member's address
-   * @param handler answers the requests. It may block, so give each request its own thread
+   * @param handler answers the requests. The handler may block, so give each request its own thread
    * @return a handle whose {@code close} method stops serving and frees the address within a
-   *     second; never null. The library closes the handle once, when the last election at the
-   *     address closes
+   *     second; never null. The library closes the handle once, when the last {@code Election} at the address is closed
    * @throws Exception if the address cannot be served
    */
   AutoCloseable serve(String address, Handler handler) throws Exception;
 
   /**
-   * Returns the size of the largest request or reply that this transport can carry. The library
-   * sends nothing larger. A small limit restricts the number of members, because their list must
-   * fit into one message. All members must have the same limit.
+   * Returns the size of the largest request or reply that this transport can carry. The library never sends a larger message. A small limit restricts the number of members, because the member list must fit into one message. All members must have the same limit.
    *
-   * @return at least {@link #MIN_MESSAGE_BYTES}, always the same; by default {@link
+   * @return a constant size of at least {@link #MIN_MESSAGE_BYTES}; by default {@link
    *     WireLimits#MAX_MESSAGE_BYTES}
    */
   default int maxMessageBytes() {
     return WireLimits.MAX_MESSAGE_BYTES;
   }
 
-  /** {@inheritDoc} The default implementation is the library's adapter; do not override it. */
+  /** {@inheritDoc} The default implementation wraps this byte transport in the library's adapter. Do not override this method. */
   @Override
   default Transport open(TransportContext context) throws IOException {
     return ByteAdapter.open(this, context);
@@ -107,8 +102,7 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Answers a request. This method never throws; if it refuses the request, it returns a reply
-     * that contains the refusal.
+     * Answers a request. This method never throws; a refusal is returned as an encoded reply.
      *
      * @param request the received bytes; not null
      * @param caller what the transport has verified about the sender; not null
@@ -119,8 +113,7 @@ public interface ByteTransport extends TransportProvider {
   }
 
   /**
-   * What a transport has verified about the sender of a request. Immutable. For example, a sender
-   * with the secret that all members share is {@code Caller.at(address).asMember()}.
+   * What a transport has verified about the sender of a request. Immutable. For example, if a sender has presented a secret that all members share, use {@code Caller.at(address).asMember()}.
    *
    * @since 0.1
    */
@@ -164,8 +157,7 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Returns a copy of this caller that is authenticated as the given member. Requests from this
-     * caller that state another member id are refused.
+     * Returns a copy of this caller that is authenticated as the given member. Requests from this caller that claim a different member id are refused.
      *
      * @param id the authenticated member id; not null
      * @return a new caller
@@ -200,7 +192,7 @@ public interface ByteTransport extends TransportProvider {
      * Converts this caller to the {@link RequestHandler.Origin} that the engine expects. A
      * transport does not need this method.
      *
-     * @param sender the member id that the request states; empty for an operator's request
+     * @param sender the member id that the request claims; empty for an operator's request
      * @return the origin of that request
      * @hidden
      */

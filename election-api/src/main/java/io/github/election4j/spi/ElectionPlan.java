@@ -59,9 +59,9 @@ public record ElectionPlan(
   }
 
   /**
-   * Returns the listeners of {@link #users}.
+   * Returns the application's listeners, which are stored in {@link #users}.
    *
-   * @return the listeners of {@link #users}
+   * @return the listeners
    * @deprecated Use {@link UserCode#listeners()}.
    */
   @Deprecated
@@ -77,8 +77,8 @@ public record ElectionPlan(
    * @param expected how to find the initial members; empty if they are listed, or if the member
    *     joins
    * @param rehearse whether the engine may warm up the failover code, see {@link
-   *     io.github.election4j.ElectionBuilder#rehearse}; an engine may ignore it
-   * @param observers create the monitoring plug-ins of the member, each on its own thread
+   *     io.github.election4j.ElectionBuilder#rehearse}; an engine may ignore this flag
+   * @param observers the providers that create the member's monitoring plug-ins, each on its own thread
    * @since 0.1
    * @hidden
    */
@@ -121,7 +121,7 @@ public record ElectionPlan(
   }
 
   /**
-   * The transport and the vote store of a member.
+   * A member's transport and vote store.
    *
    * @param transport carries the messages
    * @param storage where the vote record is stored
@@ -148,7 +148,7 @@ public record ElectionPlan(
     record Directory(Path directory) implements Storage {}
 
     /**
-     * Keeps the vote record in memory only: after a restart the member may vote a second time in a
+     * Keeps the vote record only in memory, so after a restart the member may vote a second time in a
      * term.
      *
      * @since 0.1

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads the settings of a member from a {@link PropertySource}, and reports all errors to that
+ * Reads a member's settings from a {@link PropertySource}, and reports all errors to that
  * source. This class is for tools that have their own source, such as the {@code election} command;
  * applications call {@link Election#builderFrom(Function)}. No argument may be null.
  *
@@ -49,10 +49,10 @@ public final class ElectionProperties {
   private ElectionProperties() {}
 
   /**
-   * Reads all settings except the group and the properties of the transport.
+   * Reads all settings except the group and the transport's properties.
    *
    * @param properties the source
-   * @param rank gives the listed or discovered members their priorities
+   * @param rank assigns priorities to the listed or discovered members
    * @return a new builder; after an error, the builder is useful only for finding further errors
    */
   public static ElectionBuilder builder(
@@ -90,7 +90,7 @@ public final class ElectionProperties {
   }
 
   /**
-   * Reads the settings of a replica, and refuses the properties of a persistent member. The builder
+   * Reads a replica's settings, and rejects properties that apply only to persistent members. The builder
    * itself refuses the remaining settings that a replica would ignore, such as a priority.
    */
   private static ElectionBuilder replica(PropertySource properties) {
@@ -174,7 +174,7 @@ public final class ElectionProperties {
    * Reads the property {@code member}, and checks it against the {@link MembershipRules}.
    *
    * @param properties the source
-   * @return the members in the given order; empty after an error
+   * @return the members in the given order; empty if an error was reported
    */
   public static Optional<List<Member>> members(PropertySource properties) {
     if (!properties.has(MEMBER)) {
@@ -227,7 +227,7 @@ public final class ElectionProperties {
    *
    * @param properties receives the error
    * @param members the result of {@link #members}
-   * @return false after an error
+   * @return false if an error was reported
    */
   public static boolean checkReachable(PropertySource properties, List<Member> members) {
     for (Member member : members) {
@@ -248,8 +248,7 @@ public final class ElectionProperties {
    * rpcTimeout}.
    *
    * @param setting as in {@link Fault#setting()}
-   * @return the key, which is {@code member} for a part of a member, such as its address; the
-   *     unchanged argument if it is a description that matches no setting
+   * @return the property key. The key is {@code member} for a member's attribute, such as its address. Free text that does not match any setting is returned unchanged
    */
   public static String keyOf(String setting) {
     return Settings.keyOf(setting)
@@ -265,7 +264,7 @@ public final class ElectionProperties {
    * a property, such as the lower bound of a range.
    *
    * @param setting as in {@link Fault#setting()}
-   * @param name the name of its property, as the user wrote it
+   * @param name the name of the corresponding property, as the user wrote it
    * @return for example {@code the lower election-timeout}
    */
   public static String nameOf(String setting, String name) {
@@ -273,8 +272,7 @@ public final class ElectionProperties {
   }
 
   /**
-   * Creates the builder from the property {@code member}, which lists all members for an initial
-   * member, and only the member itself for a joining member. Returns empty after an error.
+   * Creates the builder from the property {@code member}, which lists all members if this is an initial member, or only this member if it is joining. Returns empty if an error was reported.
    */
   private static Optional<ElectionBuilder> listed(
       PropertySource properties, String id, UnaryOperator<List<Member>> rank) {

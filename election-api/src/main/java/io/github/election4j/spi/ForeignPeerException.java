@@ -25,7 +25,7 @@ public final class ForeignPeerException extends IOException {
    * Creates an exception that describes the member that was found.
    *
    * @param message identifies the member that was found and the member that was expected; not null
-   * @param otherGroup true for a member of another group, false for another member of this group
+   * @param otherGroup true for a member of a different group, false for an unexpected member of this group
    */
   public ForeignPeerException(String message, boolean otherGroup) {
     super(message);
@@ -35,7 +35,7 @@ public final class ForeignPeerException extends IOException {
   /**
    * Returns whether the peer is a member of another group.
    *
-   * @return false for another member of this group
+   * @return false if the peer is an unexpected member of this group
    */
   public boolean isOfOtherGroup() {
     return otherGroup;

@@ -14,11 +14,10 @@ import java.util.Optional;
 
 /**
  * An occurrence that a member reports to its monitoring plug-ins. Observations include all events
- * that listeners receive, and details that only operators need. They are immutable; no component is
- * null. The member measures durations on the monotonic clock, so a late delivery does not change
- * them.
+ * that listeners receive, and details that only operators need. Observations are immutable; no component is
+ * null. The member measures durations on the monotonic clock, so a late delivery does not affect the reported durations.
  *
- * <p>Later versions may add kinds, so a {@code switch} over them needs a {@code default}.
+ * <p>Later versions may add subtypes, so a {@code switch} over an {@code Observation} needs a {@code default}.
  *
  * @since 0.1
  */
@@ -51,7 +50,7 @@ public sealed interface Observation {
   }
 
   /**
-   * An activity has started. An observation of its end follows, although either observation may be
+   * An activity has started. A second observation follows when the activity ends, although either observation may be
    * dropped. At most one activity of each kind runs at a time.
    *
    * @param term the member's term
@@ -105,7 +104,7 @@ public sealed interface Observation {
    *
    * @param term the leader's term
    * @param released whether this leader has released its lease to a successor, which is now
-   *     campaigning; if not, this member continues to lead, or its lease expires
+   *     campaigning; if not, this member either continues to lead or lets its lease expire
    * @param reason the result, as human-readable text
    * @param took the time since this leader stopped being active; zero if the hand-over did not
    *     begin
@@ -122,8 +121,7 @@ public sealed interface Observation {
   }
 
   /**
-   * A durable write of the vote record has ended. Each vote needs such a write, so an election
-   * waits for the slowest disk of the majority.
+   * A durable write of the vote record has ended. Each vote needs such a write, so an election waits for the slowest disk among the voters that form the majority.
    *
    * @param term the member's term
    * @param durable whether the record is durable; if not, the member has failed
@@ -157,12 +155,12 @@ public sealed interface Observation {
   }
 
   /**
-   * The answer to a heartbeat reached this leader too late to renew the lease in time. {@link
-   * ElectionCounters.Heartbeats#late} counts these answers.
+   * The reply to a heartbeat reached this leader too late for a timely lease renewal. {@link
+   * ElectionCounters.Heartbeats#late} counts these replies.
    *
    * @param term the member's term
-   * @param peer the id of the answering member
-   * @param took the time from the request to its answer
+   * @param peer the id of the member that replied
+   * @param took the time between sending the heartbeat and receiving the reply
    * @since 0.1
    */
   record AnswerLate(long term, String peer, Duration took) implements Observation {
@@ -175,13 +173,12 @@ public sealed interface Observation {
   }
 
   /**
-   * This member has refused a peer's request: a vote request while this member has a leader, or any
-   * request whose sender was not accepted.
+   * This member has refused a peer's request, for example a vote request that arrived while this member had a leader, or a request from a sender that this member does not accept.
    *
    * @param term the member's term
    * @param sender the sender's id as stated in the request, not authenticated
    * @param origin the source of the request, as human-readable text
-   * @param verdict the reason; empty if the sender id in the request does not match the peer at the
+   * @param verdict the reason for the refusal; empty if the sender id in the request does not match the peer at the
    *     other end of the connection
    * @since 0.1
    */
@@ -197,7 +194,7 @@ public sealed interface Observation {
   }
 
   /**
-   * Observations were dropped at this point, because this monitoring plug-in was too slow. At most
+   * Observations were dropped at this point in the sequence, because this monitoring plug-in was too slow. At most
    * 1,024 observations are queued for a plug-in. Observations of a gained or lost leadership, and
    * the observation that the member has stopped, are never dropped.
    *

@@ -16,14 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The replica list {@code kubernetes:SELECTOR:PORT}, with the {@link PodSource} that lists its
- * pods.
+ * A replica list of the form {@code kubernetes:SELECTOR:PORT}, with the {@link PodSource} that lists the matching pods.
  */
 record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6)
     implements ReplicaSource {
 
   /**
-   * Matches the prefix of a list of pods. If only a port follows the colon, as in {@code
+   * Matches the {@code kubernetes:} prefix, which marks a replica list as a pod query. If only a port follows the colon, as in {@code
    * kubernetes:7400}, then "kubernetes" is a host name and the pattern does not match.
    */
   private static final Pattern PREFIX =
@@ -50,8 +49,7 @@ record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6
   }
 
   /**
-   * Loads the {@link PodSource}. It searches the same class loaders as for the other services; the
-   * module's Javadoc lists those class loaders.
+   * Loads the {@link PodSource} from the same class loaders as the other services. The module's Javadoc lists those class loaders.
    */
   private static PodSource load() {
     ModuleLayer layer = PodSource.class.getModule().getLayer();
@@ -96,8 +94,7 @@ record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6
   }
 
   /**
-   * Lists each pod once, at its address of the preferred family (IPv4 or IPv6). Safety: no pod may
-   * be omitted, so a pod without such an address is listed at its address of the other family.
+   * Returns one entry per pod, using the pod's address in the preferred family (IPv4 or IPv6). For safety, no pod may be omitted, so if a pod has no address in that family, its address in the other family is used.
    */
   List<Pod> lookUp() {
     Map<String, Pod> byUid = new LinkedHashMap<>();

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Provides settings as text, and collects the errors in them. The sources are the properties of
+ * Provides settings as strings, and collects the errors found in those settings. There are two sources: the properties passed to
  * {@link io.github.election4j.Election#builderFrom(Function)} and the options of the {@code
  * election} command. Code that reads the settings reports each error and continues, so that the
  * user sees all errors at once. An error that is reported twice is listed only once. Not
@@ -48,7 +48,7 @@ public interface PropertySource {
   }
 
   /**
-   * Returns the elements of a property that is a list.
+   * Returns the elements of a list-valued property.
    *
    * @param key the property
    * @return the elements; empty if the property is absent
@@ -81,7 +81,7 @@ public interface PropertySource {
    * Reports that a value has the right form but cannot be used.
    *
    * @param key the property
-   * @param found the property's value in quotes, or other words if the value may be a secret
+   * @param found the property's value in quotes, or a description if the value may be a secret
    * @param reason why the value cannot be used, as a sentence that makes sense without {@code
    *     found}
    */
@@ -90,7 +90,7 @@ public interface PropertySource {
   }
 
   /**
-   * Parses a property, and reports it if it is invalid.
+   * Parses a property, and reports an error if the value is invalid.
    *
    * @param <T> the type of the value
    * @param key the property

@@ -57,11 +57,11 @@ public final class PropertyValues {
   }
 
   /**
-   * Returns a parser of durations within bounds.
+   * Returns a parser that accepts durations within the given bounds.
    *
    * @param least the lower bound
    * @param most the upper bound
-   * @param range describes the bounds in a message
+   * @param range a description of the bounds, for the error message
    * @return the parser
    */
   public static Function<String, Duration> duration(Duration least, Duration most, String range) {
@@ -80,7 +80,7 @@ public final class PropertyValues {
   }
 
   /**
-   * Returns a parser of whole numbers within bounds.
+   * Returns a parser that accepts integers within the given bounds.
    *
    * @param least the lower bound
    * @param most the upper bound
@@ -111,7 +111,7 @@ public final class PropertyValues {
   }
 
   /**
-   * Validates a member id or the name of a group.
+   * Validates a member id or a group name.
    *
    * @param text the value
    * @return {@code text}, unchanged
@@ -125,7 +125,7 @@ public final class PropertyValues {
   }
 
   /**
-   * Parses the path of a directory, which need not exist.
+   * Parses a directory path. The directory need not exist.
    *
    * @param text the value
    * @return the path
@@ -135,7 +135,7 @@ public final class PropertyValues {
   }
 
   /**
-   * Parses the path of a file, which need not exist.
+   * Parses a file path. The file need not exist.
    *
    * @param text the value
    * @return the path
@@ -184,7 +184,7 @@ public final class PropertyValues {
 
   /**
    * Decodes the contents of a file that a property refers to. If the bytes are not UTF-8, the
-   * exception's message is meant to be appended to the name of the file, as in "is in UTF-16;
+   * exception's message is meant to be appended to the file name, as in "is in UTF-16;
    * expected ...". The messages of the other parsers contain only the expected form.
    *
    * @param bytes UTF-8, with or without a byte-order mark
@@ -198,7 +198,7 @@ public final class PropertyValues {
    * Parses {@code ID=HOST:PORT}.
    *
    * @param text the value
-   * @return a voter of default priority
+   * @return a voter with the default priority
    */
   public static Member member(String text) {
     int equals = text.indexOf('=');
@@ -232,7 +232,7 @@ public final class PropertyValues {
    * Returns a parser that accepts the id of one of the given members.
    *
    * @param members the members whose ids are accepted
-   * @param source the property that lists the members, for the message
+   * @param source the property that lists the members, for the error message
    * @return the parser
    */
   public static Function<String, Member> oneOf(List<Member> members, String source) {

@@ -11,15 +11,14 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * The input of {@link ElectionEngine#recover}. The caller has validated its components.
+ * The input of {@link ElectionEngine#recover}. The caller has already validated all components.
  *
  * @param directory the state directory of a member that is not running
  * @param members the new members
  * @param longestLease the longest lease duration that any member of the lost cluster may have asked
  *     for
  * @param era the era (a range of 2^40 terms) of the recovered cluster. Normally empty, which
- *     selects the era that follows the era of the stored term. It is given if the vote record is
- *     incorrect, and only the member's identity is then read from the record
+ *     selects the era that follows the era of the stored term. An era is specified if the vote record is incorrect; in that case only the member's identity is read from the record
  * @since 0.1
  * @hidden
  */

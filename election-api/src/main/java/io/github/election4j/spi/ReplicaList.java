@@ -32,8 +32,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The source of the addresses of all replicas: a DNS name, a fixed list, the pods of a label
- * selector, or a supplier. Immutable. The engine and tools use it; programs call {@link
+ * The source of the addresses of all replicas: a DNS name, a fixed list, the pods that match a label selector, or a supplier. Immutable. This class is for the engine and for tools; applications call {@link
  * io.github.election4j.ElectionBuilder#replicas}.
  *
  * @since 0.1
@@ -127,9 +126,9 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns the addresses as the user has written them. Performs no lookup.
+   * Returns the addresses as the user wrote them. Performs no lookup.
    *
-   * @return the addresses of a fixed list, or the DNS name with its port; none for pods and for a
+   * @return the addresses of a fixed list, or the DNS name with its port; empty for pods and for a
    *     supplier
    */
   public List<String> entries() {
@@ -137,7 +136,7 @@ public final class ReplicaList {
   }
 
   /**
-   * Looks up the replicas. Blocks for as long as the name service or the supplier does.
+   * Looks up the replicas. Blocks until the name service or the supplier returns.
    *
    * @return each listed replica once, ordered by id
    * @throws UncheckedIOException if the name cannot be resolved, or the {@linkplain #checkedBy
@@ -159,7 +158,7 @@ public final class ReplicaList {
   }
 
   /**
-   * Looks up the pods. Blocks for the request to the API server.
+   * Looks up the pods. Blocks while waiting for the API server.
    *
    * @return each pod once, with the address that {@link #members} would return for it
    * @throws UncheckedIOException if the pods cannot be listed
@@ -170,7 +169,7 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns the pod of this process, without a request to the API server.
+   * Returns the pod in which this process runs, without a request to the API server.
    *
    * @return the pod; empty if this is not a {@linkplain #isPods list of pods}
    * @throws UncheckedIOException if this process is not running in a pod, or its pod has no
@@ -212,8 +211,7 @@ public final class ReplicaList {
 
   /**
    * Returns the replicas whose addresses belong to this machine. A new pod or container is not
-   * listed yet, so the address of the machine's host name is used if no listed address is local.
-   * Blocks for lookups.
+   * listed yet, so if no listed address is local, the address to which the machine's host name resolves is used. Blocks during name lookups.
    *
    * @param listed a result of {@link #members}, or empty if the lookup has failed; not null
    * @return the local replicas, in the given order; empty if there are none
@@ -246,7 +244,7 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns whether the addresses are those of pods, from the API server of Kubernetes.
+   * Returns whether the addresses are pod addresses from the Kubernetes API server.
    *
    * @return true for {@code kubernetes:SELECTOR:PORT}
    */
@@ -255,8 +253,7 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns whether the addresses are a fixed list, which also contains processes that are not
-   * running.
+   * Returns whether the addresses are a fixed list, which may include processes that are not running.
    *
    * @return false for a DNS name, for pods and for a supplier
    */
@@ -268,7 +265,7 @@ public final class ReplicaList {
    * Returns how far the result of a lookup may lag behind the running processes.
    *
    * @return by default 0 for a fixed list, for pods and for {@code localhost}, and 70 s for a
-   *     supplier. For a DNS name, it is 40 s plus the time for which the JVM caches addresses,
+   *     supplier. For a DNS name, the default is 40 s plus the time for which the JVM caches addresses,
    *     which is assumed to be at least 30 s
    * @throws IllegalStateException if this is a DNS name, and the JDK caches addresses forever
    */
@@ -277,9 +274,7 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns a copy that uses the IPv6 addresses, instead of the IPv4 addresses, of a DNS name or a
-   * pod that has both. Call this method before {@link #checkedBy}, because the copy does not keep
-   * the checks of this list.
+   * Returns a copy that prefers IPv6 addresses when a DNS name or a pod has both IPv4 and IPv6 addresses. Call this method before {@link #checkedBy}, because the copy does not keep this list's checks.
    *
    * @return the copy; this instance for a fixed list and for a supplier
    */
@@ -310,7 +305,7 @@ public final class ReplicaList {
     return new ReplicaList(source, Optional.of(longest), checks);
   }
 
-  /** Returns a description of this list for messages, such as its DNS name or its addresses. */
+  /** Describes this list for use in messages, for example by its DNS name or its addresses. */
   @Override
   public String toString() {
     return source.toString();

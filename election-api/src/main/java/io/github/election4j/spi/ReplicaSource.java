@@ -35,7 +35,7 @@ sealed interface ReplicaSource
     return List.of();
   }
 
-  /** Returns the port that all replicas use, if the source looks up only their IP addresses. */
+  /** Returns the port that all replicas use, for a source whose lookup yields IP addresses without ports. Returns empty for other sources. */
   default Optional<String> sharedPort() {
     return Optional.empty();
   }

@@ -11,12 +11,11 @@ import java.time.Duration;
 /**
  * Receives the result of {@link NonBlockingTransport#send}: exactly one of {@link #replied(Reply)},
  * {@link #replied(Reply, Runnable)} and {@link #failed} is called, once. The caller is often the
- * thread that reads all replies, so no method may block. An exception is logged and has no other
- * effect.
+ * thread that reads all replies, so no method may block. If a method throws, the exception is logged and otherwise ignored.
  *
  * <p>A leader repeatedly sends the same heartbeat and gets the same reply. As an optimization, a
  * transport may resend such a request periodically on the leader's behalf, and combine the repeated
- * requests and replies of many elections into one message per process. A transport without this
+ * requests and replies of many groups into one message per remote process. A transport without this
  * optimization needs only {@link #replied(Reply)} and {@link #failed}.
  *
  * @since 0.1
@@ -49,7 +48,7 @@ public interface ReplyReceiver {
   }
 
   /**
-   * Receives the reply to a request that the transport resends periodically from now on. The same
+   * Receives the reply to a request that the transport will now resend periodically. The same
    * reply applies to each resent request, and the transport calls {@link #repliedAgain} each time
    * the other member confirms the request.
    *
@@ -64,8 +63,7 @@ public interface ReplyReceiver {
   }
 
   /**
-   * Reports that the transport has resent this request, and that the other member has confirmed it
-   * again. A leader extends its lease in response to this call, so a transport must uphold the
+   * Reports that the transport has resent this request, and that the other member has confirmed the request again. A leader extends its lease in response to this call, so a transport must uphold the
    * guarantee of {@link RequestHandler.Answer#replyAgain}.
    *
    * @param sentNanos {@link System#nanoTime}, read before the request was resent
@@ -75,7 +73,7 @@ public interface ReplyReceiver {
   /**
    * Reports that the transport has stopped resending this request, because the other member has
    * cancelled the resending or no longer confirms the request, or because the connection was lost.
-   * Until this call, a leader does not send heartbeats of its own to that member. This method is
+   * Until this call, the leader relies on the transport and does not itself send heartbeats to that member. This method is
    * not called if this receiver has stopped the resending itself.
    */
   default void repliesNoMore() {}

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Calls the handler of a transport as the contract of {@link Transport} requires: only after {@link
+ * Calls a transport's {@link RequestHandler} as the {@link Transport} contract requires: only after {@link
  * #serve}, concurrently for concurrent requests, and never after {@link #close} has returned. If
  * the handler throws an exception, the request is refused. This class is an optional helper for
  * blocking transports.
@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class ServedHandler {
 
-  /** The maximum number of requests in progress, which is far more than members send at a time. */
+  /** The maximum number of requests in progress, which is far more than the other members send concurrently. */
   private static final int MAX_UNDER_WAY = 1_000;
 
   /**
@@ -53,7 +53,7 @@ public final class ServedHandler {
   private final AtomicReference<RequestHandler> handler = new AtomicReference<>(NOT_YET);
   private final Set<Handling> underWay = ConcurrentHashMap.newKeySet();
 
-  /** A running call of the handler. The latch {@code end} is released when the call returns. */
+  /** A handler call that is in progress. The latch {@code end} is released when the call returns. */
   private record Handling(Thread thread, CountDownLatch end) {}
 
   /** Creates an instance that refuses all requests until {@link #serve} is called. */
@@ -110,8 +110,8 @@ public final class ServedHandler {
    *
    * @param request the envelope; not null
    * @param origin the source of the envelope; not null
-   * @return a future of the reply. The future fails with {@link RequestRefusedException} before
-   *     {@link #serve} and after {@link #close}, and if too many envelopes wait for their replies
+   * @return a future for the reply. The future fails with {@link RequestRefusedException} before
+   *     {@link #serve} and after {@link #close}, and if too many envelopes are awaiting replies
    */
   public CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
     CompletableFuture<Envelope> reply = new CompletableFuture<>();
@@ -132,8 +132,7 @@ public final class ServedHandler {
   }
 
   /**
-   * Reports a permanent failure of the transport to the handler, if there is one: see {@link
-   * RequestHandler#failed}. Blocks for as long as that method does.
+   * Notifies the handler, if a handler is set, that the transport has failed permanently: see {@link RequestHandler#failed}. Blocks until the handler returns.
    *
    * @param reason a description of the failure; not null
    */
@@ -142,9 +141,8 @@ public final class ServedHandler {
   }
 
   /**
-   * Stops calling the handler and waits for running calls, for at most 0.9 s. If the handler itself
-   * calls this method, the method does not wait for that call of the handler. Idempotent. If the
-   * calling thread is interrupted, the method stops waiting and restores the interrupt.
+   * Stops calling the handler and waits for running calls, for at most 0.9 s. When invoked from within the handler, this method does not wait for the enclosing handler call. Idempotent. If the
+   * calling thread is interrupted, the method stops waiting and restores the interrupt status.
    */
   public void close() {
     handler.set(CLOSED);

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * The peer at the other end of the connection on which a request arrived, as far as the transport
- * can identify that peer. A transport only reports the identity of the peer. The engine decides
+ * can identify that peer. A transport merely reports the peer's identity. The engine decides
  * which requests the peer may send, by the same rules for all transports.
  *
  * @since 0.1
@@ -24,7 +24,7 @@ public sealed interface Speaker {
   record Untold() implements Speaker {}
 
   /**
-   * A peer that has not stated a member id. It may send operator requests only.
+   * A peer that has not claimed a member id. Such a peer may send only operator requests.
    *
    * @since 0.1
    */
@@ -39,7 +39,7 @@ public sealed interface Speaker {
   record Greeted(String memberId) implements Speaker {}
 
   /**
-   * A peer that is authenticated for the group of this transport. Identities that the peer has in
+   * A peer that is authenticated for this transport's group. Identities that the peer has in
    * other groups are not included.
    *
    * @param memberIds the authenticated member ids; empty for an operator; not null

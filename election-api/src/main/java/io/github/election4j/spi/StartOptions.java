@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * The settings of a member that an {@link ElectionPlan} does not contain. Immutable. Later releases
+ * Additional member settings that are not part of an {@link ElectionPlan}. Immutable. Later releases
  * may add options, each with a default that leaves a member's behaviour unchanged.
  *
  * @since 0.1
@@ -28,7 +28,7 @@ public final class StartOptions {
   public static final StartOptions DEFAULTS = new StartOptions(new Values());
 
   /**
-   * The option values. Only {@link #with} modifies an instance, and it does so before the instance
+   * The option values. An instance is modified only by {@link #with}, before the instance
    * is published through a final field.
    */
   private static final class Values implements Cloneable {
@@ -78,7 +78,7 @@ public final class StartOptions {
    * Returns the value of {@link io.github.election4j.ElectionBuilder#stretchUpTo(Duration)}.
    *
    * @return the highest value to which the minimum election timeout may grow. The timeouts are
-   *     fixed unless this value is above the minimum election timeout of the plan
+   *     fixed unless this value is above the plan's minimum election timeout
    */
   public Duration stretchUpTo() {
     return values.stretchUpTo;
@@ -87,7 +87,7 @@ public final class StartOptions {
   /**
    * Returns the value of {@link io.github.election4j.ElectionBuilder#eligible}.
    *
-   * @return whether the member may lead from its start
+   * @return whether the member may lead as soon as it has started
    */
   public boolean eligible() {
     return values.eligible;
@@ -96,8 +96,8 @@ public final class StartOptions {
   /**
    * Returns a copy of these options with a different value of {@link #eligible()}.
    *
-   * @param atStart whether the member may lead from its start
-   * @return changed options
+   * @param atStart whether the member may lead as soon as it has started
+   * @return the modified copy
    */
   public StartOptions withEligible(boolean atStart) {
     return with(copy -> copy.eligible = atStart);
@@ -107,7 +107,7 @@ public final class StartOptions {
    * Returns a copy of these options with a different value of {@link #yieldAfter()}.
    *
    * @param steady how long a voter of higher priority must respond without interruption; not null
-   * @return changed options
+   * @return the modified copy
    */
   public StartOptions withYieldAfter(Duration steady) {
     return with(copy -> copy.yieldAfter = requireNonNull(steady, "yieldAfter"));
@@ -117,15 +117,14 @@ public final class StartOptions {
    * Returns a copy of these options with a different value of {@link #stretchUpTo()}.
    *
    * @param ceiling the highest value to which the minimum election timeout may grow; not null
-   * @return changed options
+   * @return the modified copy
    */
   public StartOptions withStretchUpTo(Duration ceiling) {
     return with(copy -> copy.stretchUpTo = requireNonNull(ceiling, "stretchUpTo"));
   }
 
   /**
-   * Returns the replica list of {@link io.github.election4j.ElectionBuilder#replicas(String)}. The
-   * {@link ElectionPlan} of a replica has no initial members, and keeps the vote in memory only.
+   * Returns the replica list that was set with {@link io.github.election4j.ElectionBuilder#replicas(String)}. A replica's {@link ElectionPlan} has no initial members, and uses an in-memory vote store.
    *
    * @return empty unless the member is a replica
    */
@@ -134,10 +133,10 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options for a replica.
+   * Returns a copy of these options with the given replica list, which makes the member a replica.
    *
    * @param list the replica list; not null
-   * @return changed options
+   * @return the modified copy
    */
   public StartOptions withReplicas(ReplicaList list) {
     return with(copy -> copy.replicas = Optional.of(list));
@@ -157,7 +156,7 @@ public final class StartOptions {
    * Returns a copy of these options with a different value of {@link #firstTermFromClock()}.
    *
    * @param enabled whether a new cluster derives its first term from the wall clock
-   * @return changed options
+   * @return the modified copy
    */
   public StartOptions withFirstTermFromClock(boolean enabled) {
     return with(copy -> copy.firstTermFromClock = enabled);
@@ -176,7 +175,7 @@ public final class StartOptions {
    * Returns a copy of these options with a different value of {@link #minimumFounders()}.
    *
    * @param count the minimum number of replicas, checked by the caller
-   * @return changed options
+   * @return the modified copy
    */
   public StartOptions withMinimumFounders(int count) {
     return with(copy -> copy.minimumFounders = count);
@@ -195,15 +194,14 @@ public final class StartOptions {
    * Returns a copy of these options with a different value of {@link #replicaZone()}.
    *
    * @param zone the failure domain, checked by the caller; not null
-   * @return changed options
+   * @return the modified copy
    */
   public StartOptions withReplicaZone(String zone) {
     return with(copy -> copy.replicaZone = Optional.of(zone));
   }
 
   /**
-   * Returns whether a replica that does not belong to a cluster may switch to another address of
-   * its machine that is in the replica list.
+   * Returns whether a replica that does not belong to a cluster may switch to another local address from the replica list.
    *
    * @return false by default, and if {@link io.github.election4j.ElectionBuilder#replicaAddress} is
    *     set
@@ -217,7 +215,7 @@ public final class StartOptions {
    *
    * @param enabled whether the replica may switch from the address in the {@link ElectionPlan} to
    *     another address
-   * @return changed options
+   * @return the modified copy
    */
   public StartOptions withChoosesAddress(boolean enabled) {
     return with(copy -> copy.choosesAddress = enabled);
@@ -227,8 +225,7 @@ public final class StartOptions {
    * Returns how long a hand-over waits for {@linkplain io.github.election4j.Election#schedule
    * scheduled jobs}.
    *
-   * @return the grace period of scheduled jobs, which applies only if it is longer than the task
-   *     grace period of the plan
+   * @return the grace period for scheduled jobs, which applies only if it is longer than the plan's task grace period
    */
   public Duration jobGrace() {
     return values.jobGrace;
@@ -237,8 +234,8 @@ public final class StartOptions {
   /**
    * Returns a copy of these options with a different value of {@link #jobGrace()}.
    *
-   * @param grace the grace period of scheduled jobs; not null
-   * @return changed options
+   * @param grace the grace period for scheduled jobs; not null
+   * @return the modified copy
    */
   public StartOptions withJobGrace(Duration grace) {
     return with(copy -> copy.jobGrace = requireNonNull(grace, "grace"));

@@ -16,21 +16,16 @@ import java.util.Map;
  * Requests may be lost, delayed, duplicated or reordered, and may get no reply. All methods are
  * thread-safe.
  *
- * <p>A {@link ByteTransport} is easier to write. Implement this interface only for more speed or to
- * report {@linkplain Evidence evidence} of a crash. In that case, and in a wrapper around another
- * transport, also implement {@link EnvelopeTransport}, which scheduled jobs need.
+ * <p>A {@link ByteTransport} is easier to write. Implement this interface directly only if you need higher performance or want to report {@linkplain Evidence evidence} of a crash. If you do, or if you wrap another transport, also implement {@link EnvelopeTransport}, which scheduled jobs need.
  *
- * <p>A transport retries an unreachable peer on the next call, at the latest half a second after
- * the failed attempt. A member that bootstraps a cluster relies on this bound. Such a member may
- * have lost the record of an earlier cluster, so it waits for half a second plus a lengthened
- * election timeout for the earlier cluster's leader to contact it.
+ * <p>A transport retries an unreachable peer on the next call, with a backoff of at most half a second after the failed attempt. A member that bootstraps a cluster relies on this bound. Such a member may have lost its record of an existing cluster, so it gives that cluster's leader time to make contact: half a second plus a lengthened election timeout.
  *
  * @since 0.1
  */
 public interface Transport extends AutoCloseable {
 
   /**
-   * Starts to deliver the requests of other members to a handler. Returns without blocking. Called
+   * Starts delivering requests from other members to a handler. Returns without blocking. Called
    * once: a second call, or a call after {@link #close()}, throws {@link IllegalStateException}.
    *
    * @param handler answers requests and receives evidence; not null
@@ -47,9 +42,9 @@ public interface Transport extends AutoCloseable {
    *     io.github.election4j.wire.WireLimits#MAX_MESSAGE_BYTES} refuses a larger request at once
    * @param timeout how long to wait in total, including the time to connect; positive
    * @return the reply; never null
-   * @throws IOException if no reply came: the timeout has passed (any IOException is acceptable; it
+   * @throws IOException if no reply arrived: the timeout has passed (any IOException is acceptable; it
    *     need not be a {@link java.net.SocketTimeoutException} or an {@link
-   *     java.io.InterruptedIOException}); the peer is unreachable, refused, or sent something other
+   *     java.io.InterruptedIOException}); the peer is unreachable, refused the request, or sent something other
    *     than a reply to this request; or this transport is closed, before or during the call
    * @throws InterruptedException if the calling thread is interrupted before or while it waits; the
    *     request may have been sent
@@ -58,7 +53,7 @@ public interface Transport extends AutoCloseable {
       throws IOException, InterruptedException;
 
   /**
-   * Announces the current peers, so that a transport can keep connections to them and close its
+   * Notifies the transport of the current peers, so that the transport can keep connections to them and close its
    * other connections. Returns without blocking. The default implementation does nothing. Calls to
    * members that are not in the list must still work.
    *
@@ -67,8 +62,7 @@ public interface Transport extends AutoCloseable {
   default void peersChanged(java.util.Collection<Member> peers) {}
 
   /**
-   * Returns the counters of this transport since it was opened, for operators: for example
-   * connections and refusals. Each counter has a fixed, short name of lower-case words joined by
+   * Returns this transport's counters for operators, such as the number of connections and refusals since the transport was opened. Each counter has a fixed, short name of lower-case words joined by
    * hyphens, and never decreases. Returns without blocking, even after {@link #close()}. The
    * default implementation has no counters.
    *
@@ -83,11 +77,8 @@ public interface Transport extends AutoCloseable {
    * {@link RequestHandler#failed} has returned. Until then the transport must not refuse
    * connections, because peers would conclude that the member is dead while it may still be active.
    *
-   * <p>When this method returns, the address is free, the handler is not called again, and all
-   * threads of the transport end. Every pending and later {@link #call} throws {@link IOException}.
-   * Takes at most a second. Idempotent; never throws. May be called from a handler, and then does
-   * not wait for that handler to return. If the calling thread is interrupted, the method continues
-   * without waiting and restores the interrupt.
+   * <p>When this method returns, the address is free, the handler is not called again, and all of the transport's threads terminate. Every pending and later {@link #call} throws {@link IOException}.
+   * Takes at most a second. Idempotent; never throws. May be called from a handler, in which case it does not wait for that handler to return. If the calling thread is interrupted, the method continues without waiting and restores the interrupt status.
    */
   @Override
   void close();

@@ -29,12 +29,12 @@ public interface TransportProvider {
   /**
    * Returns the name by which users choose this transport, for example {@code socket}.
    *
-   * @return a short name in lower case, always the same; never null
+   * @return a short, constant name in lower case; never null
    */
   String name();
 
   /**
-   * Describes this transport for the first log line of a member, in particular whether the
+   * Describes this transport for a member's first log line, in particular whether the
    * transport is encrypted. This method must not block.
    *
    * @return for example {@code socket with TLS}; by default the {@link #name()}; never null
@@ -44,8 +44,7 @@ public interface TransportProvider {
   }
 
   /**
-   * Checks the form of an address. The builder calls this method before anything is opened, so that
-   * it can report all errors together. This method must not block. The default implementation
+   * Checks the form of an address. The builder calls this method before anything is opened, so that the builder can report all errors together. This method must not block. The default implementation
    * accepts every address.
    *
    * @param address a member's address as the user wrote it; not null
@@ -59,8 +58,7 @@ public interface TransportProvider {
   /**
    * Resolves addresses, so that the builder can detect two members with the same destination under
    * two names, such as {@code localhost} and {@code 127.0.0.1}. The builder calls this method for
-   * the initial members of a cluster if their addresses are valid. May block for a name service,
-   * for one or two seconds at most. By default each address is its own destination.
+   * the initial members of a cluster if their addresses are valid. May block during name lookups, for one or two seconds at most. By default each address is its own destination.
    *
    * @param addresses the addresses of all members; not null
    * @return a map from each address to all its destinations, where equal strings mean the same
@@ -80,7 +78,7 @@ public interface TransportProvider {
    * implementation does not support any properties, and rejects {@code bind} and the TLS
    * properties, so that they are not silently ignored.
    *
-   * @param properties all properties of the member; receives the errors; not null
+   * @param properties all of the member's properties; report errors to this source; not null
    * @param groups the groups in which the member will use the transport; not null
    * @return a provider with these properties, or this provider if nothing changes; never null. This
    *     provider is never modified
@@ -98,9 +96,9 @@ public interface TransportProvider {
 
   /**
    * Opens a transport for one member. When this method returns, the address, such as a port or a
-   * name, is bound, but requests of peers are not served yet. May block until the address is bound.
+   * name, is bound, but requests from peers are not served yet. May block until the address is bound.
    *
-   * <p>Each election opens its own transport. The transports of one process may share ports and
+   * <p>Each {@code Election} opens its own transport. The transports in one process may share ports and
    * connections.
    *
    * @param context the member; not null

@@ -14,11 +14,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Lets a transport batch the messages that a thread sends each time it wakes up. An instance
  * represents the work of one wake-up, which is called a <em>turn</em>. In a turn, the thread runs
- * all due timers or reads all received messages, often for many elections. At the end of the turn a
- * transport can send all messages to one process together.
+ * all due timers or reads all received messages, often for many groups. At the end of the turn, a transport can send all messages for the same remote process in one batch.
  *
- * <p>The engine marks each turn by running the work inside {@link #take}. A transport that sends
- * each message at once can ignore this class.
+ * <p>The engine marks each turn by running the work inside {@link #take}. A transport that sends each message immediately can ignore this class.
  *
  * @since 0.1
  */
@@ -32,7 +30,7 @@ public final class Turn {
 
   /**
    * The current {@code Turn} of each thread that is inside {@link #take}. A {@code ThreadLocal} is
-   * not used, because it is slow before the JIT compiler has compiled the code.
+   * not used, because {@code ThreadLocal} access is slow until the JIT compiler has compiled it.
    */
   private static final Map<Thread, Turn> CURRENT = new ConcurrentHashMap<>();
 
@@ -64,8 +62,7 @@ public final class Turn {
   }
 
   /**
-   * Defers an action until the calling thread's current call to {@link #take} ends. Equal actions
-   * that are pending together run only once. If more than 5 ms have passed since {@code take()}
+   * Defers an action until the calling thread's current call to {@link #take} ends. If an equal action is already pending, the action runs only once. If more than 5 ms have passed since {@code take()}
    * began or since the pending actions last ran, this method runs the pending actions early.
    * Outside {@code take()}, the action runs at once.
    *

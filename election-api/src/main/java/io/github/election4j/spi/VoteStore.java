@@ -9,11 +9,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Stores the record that a member must still have after a crash. The engine calls one method at a
+ * Stores a member's vote record, which must survive a crash. The engine calls one method at a
  * time, but not always from the same thread. {@link #load} and {@link #save} may block for disk
- * I/O. The member does nothing else in that time, so a store must not call the {@link
- * io.github.election4j.Election} that it serves, nor wait for another thread that calls that
- * election.
+ * I/O. The member is blocked during these calls, so a store must not call the {@link io.github.election4j.Election} that it serves, nor wait for another thread that calls that {@code Election}.
  *
  * @since 0.1
  */
@@ -41,7 +39,7 @@ public interface VoteStore extends AutoCloseable {
   void save(VoteRecord record) throws IOException;
 
   /**
-   * Releases the store, so that another process can open it. Idempotent; never throws; deletes
+   * Releases the store, so that another process can open the store. Idempotent; never throws; deletes
    * nothing.
    */
   @Override

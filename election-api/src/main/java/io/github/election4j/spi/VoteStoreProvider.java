@@ -7,11 +7,11 @@ package io.github.election4j.spi;
 import java.io.IOException;
 
 /**
- * Opens the vote store of one member. Pass it to {@link
+ * Opens a member's vote store. Pass the provider to {@link
  * io.github.election4j.ElectionBuilder#voteStore}.
  *
  * <p>The library never deletes a record from a store that a provider has opened. To retire a group,
- * close its election and delete its whole record, under the rules of {@link
+ * close the group's {@code Election} and delete the group's whole record, following the rules described in {@link
  * io.github.election4j.Election#retire}. Never reset only a part of a record, because the member
  * would keep its old identity and could vote twice in a term.
  *

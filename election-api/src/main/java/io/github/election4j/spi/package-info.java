@@ -3,15 +3,14 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * The service provider interfaces. An application needs none of these types.
+ * The service provider interfaces. Applications do not need any of these types.
  *
  * <h2>For transports</h2>
  *
  * <p>Implement {@link io.github.election4j.spi.ByteTransport}: one method sends bytes, and another
- * method receives them. No other type of this package is needed.
+ * method receives them. No other type in this package is needed.
  *
- * <p>A transport that needs more speed, or that detects crashed peers, handles the messages itself.
- * It implements {@link io.github.election4j.spi.TransportProvider}, {@link
+ * <p>A transport that needs higher performance, or that detects crashed peers, works with message objects instead of bytes. Such a transport implements {@link io.github.election4j.spi.TransportProvider}, {@link
  * io.github.election4j.spi.EnvelopeTransport} and optionally {@link
  * io.github.election4j.spi.NonBlockingTransport}, which both extend {@link
  * io.github.election4j.spi.Transport}.
@@ -19,7 +18,7 @@
  * <ul>
  *   <li>The library passes in a {@link io.github.election4j.spi.TransportContext}, a {@link
  *       io.github.election4j.spi.RequestHandler} for incoming requests, and a {@link
- *       io.github.election4j.spi.ReplyReceiver} for each call that does not block.
+ *       io.github.election4j.spi.ReplyReceiver} for each non-blocking call.
  *   <li>A transport reports the identity of peers, suspected crashes and errors through {@link
  *       io.github.election4j.spi.Speaker}, {@link io.github.election4j.spi.Evidence}, {@link
  *       io.github.election4j.spi.ForeignPeerException} and {@link
@@ -44,12 +43,10 @@
  * <h2>For the library itself</h2>
  *
  * <p>The types that connect the builder with {@code election-core} and with the {@code election}
- * command are public only because other modules use them. No provider needs them, so this
- * documentation omits them.
+ * command are public only because other modules use them. Providers do not need these types, so this documentation omits them.
  *
  * <h2>Tests</h2>
  *
- * <p>The test-jar of this module contains abstract test classes for the contracts of a transport
- * and of a vote store, with a test for each sentence of the contract.
+ * <p>This module's test-jar contains abstract test classes for the transport contract and the vote store contract, with a test for each requirement.
  */
 package io.github.election4j.spi;
