@@ -7,11 +7,9 @@ package io.github.election4j;
 /**
  * Determines when an elected member becomes the active leader.
  *
- * <p>The votes decide an election and its term immediately. However, voters may still be committed
+ * <p>A candidate is elected as soon as it has enough votes. However, voters may still be committed
  * to the previous leader's lease, which means that they do not help any other member become active
- * until the lease duration has passed. {@link #WHEN_EXCLUSIVE} waits for these commitments to end,
- * and is the recommended choice. {@link #WHEN_ELECTED} avoids the wait; choose it only if every
- * system that the leader writes to rejects an old term.
+ * until the lease duration has passed. {@link #WHEN_EXCLUSIVE} waits for these commitments to expire, and is the recommended choice. {@link #WHEN_ELECTED} avoids the wait, but is safe only if every system that the leader writes to rejects an old term.
  *
  * @since 0.1
  */

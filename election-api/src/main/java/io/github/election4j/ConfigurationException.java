@@ -61,8 +61,8 @@ public final class ConfigurationException extends ElectionException {
    * settings under other names, such as command-line options, can substitute those names with
    * {@link #toText}.
    *
-   * @param setting the name of the setting in the builder; not null
-   * @param value its value as text; not null
+   * @param setting the setting's name in the builder; not null
+   * @param value the setting's value, as a string; not null
    * @param rule what was expected and what to do, with the names of other settings in braces; not
    *     null
    * @since 0.1
@@ -81,7 +81,7 @@ public final class ConfigurationException extends ElectionException {
     /**
      * Describes the error in one sentence: what was wrong, what was expected, and what to do.
      *
-     * @param nameOf maps the builder's name of a setting to the name that the user knows; not null
+     * @param nameOf maps a setting's name in the builder to the name that is shown to the user; not null
      * @return the sentence
      */
     public String toText(UnaryOperator<String> nameOf) {
@@ -96,7 +96,7 @@ public final class ConfigurationException extends ElectionException {
     }
 
     /**
-     * Describes the error in one sentence, using the names that the settings have in the builder.
+     * Describes the error in one sentence, using the builder's setting names.
      */
     @Override
     public String toString() {

@@ -49,14 +49,12 @@ import java.util.function.Supplier;
  *   <li>{@link #runJobIfLeader runJobIfLeader(name, job)} runs a job now if this member leads. A
  *       hand-over waits for the job, for at most the task grace period.
  *   <li>{@link #isLeader isLeader()} returns whether this member leads at this moment.
- *   <li>{@link #health health()} returns the result for liveness and readiness probes.
+ *   <li>{@link #health health()} returns this member's liveness and readiness, for probes.
  *   <li>{@link #close close()} hands over the leadership and stops this member.
  * </ul>
  *
  * <p><b>Elected and active.</b> The member that wins an election is the leader: {@link #leader()},
- * {@link #awaitLeader} and {@link ElectionEvent.LeaderElected} refer to the elected leader. The
- * leader starts its work only once it is also <em>active</em>, that is, when no other member can be
- * active. {@link #isLeader()}, {@link Leadership#isValid()}, tasks and {@link
+ * {@link #awaitLeader} and {@link ElectionEvent.LeaderElected} refer to the elected leader. The leader does not start its work until it is <em>active</em>, that is, until no other member can be active. {@link #isLeader()}, {@link Leadership#isValid()}, tasks and {@link
  * ElectionEvent.LeadershipGained} refer to the active leader. {@link Activation} determines when an
  * elected member becomes active.
  *
@@ -65,8 +63,7 @@ import java.util.function.Supplier;
  * timeout}, and do not wait if it is zero or negative. The library holds no lock while a task, a
  * listener or a transport runs.
  *
- * <p><b>Limit.</b> A process can have at most 65,535 open elections. An attempt to start more
- * throws {@link ElectionException}. An election counts toward the limit until it is closed and its
+ * <p><b>Limit.</b> A process can have at most 65,535 open {@code Election} instances. An attempt to start more throws {@link ElectionException}. An instance counts toward the limit until it is closed and its
  * threads have ended.
  *
  * <p><b>Null.</b> No argument may be null; a null argument causes a {@link NullPointerException}
@@ -114,7 +111,7 @@ public interface Election extends AutoCloseable {
   /**
    * Returns a builder that is configured from the entries of a map whose keys begin with the given
    * prefix. An unknown key with that prefix is an error. The keys and values are the same as in the
-   * options file of {@code election run}, and are listed on the manual's page {@code settings.md}.
+   * options file of {@code election run}, and are listed in the manual, in {@code settings.md}.
    *
    * {@snippet :
    * Election fromVariables = Election.builderFrom(System.getenv(), "election").start();      // ELECTION_ID
@@ -131,18 +128,17 @@ public interface Election extends AutoCloseable {
    *   <li>{@code state}, unless the builder is given another vote store.
    * </ul>
    *
-   * <p>You can use the methods of the builder to change or add settings afterwards. {@link
-   * ElectionBuilder#start()} reads the keys of the transport, such as {@code bind} and {@code
+   * <p>You can use the builder's methods to change or add settings afterwards. {@link
+   * ElectionBuilder#start()} reads the transport's keys, such as {@code bind} and {@code
    * tls-cert}, and reports all errors together, each with its key and value.
    *
-   * <p>The {@linkplain io.github.election4j package documentation} has the rules for the spelling
-   * of keys, and for lists, comments and paths. In a properties file, do not repeat a key, because
+   * <p>The {@linkplain io.github.election4j package documentation} describes the rules for key spelling, lists, comments and paths. In a properties file, do not repeat a key, because
    * {@link java.util.Properties} keeps only the last value.
    *
    * @param properties the settings, for example {@link java.util.Properties} or the environment;
    *     the map is copied. A value may be a list, a nested map, or any other object, which is read
    *     with {@code toString()}. A null or blank value is treated as absent
-   * @param prefix the prefix of the keys, such as {@code election}; empty to read all keys
+   * @param prefix the key prefix, such as {@code election}; empty to read all keys
    * @return a new builder
    */
   static ElectionBuilder builderFrom(Map<?, ?> properties, String prefix) {
@@ -154,11 +150,10 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns a builder that is configured from a source whose keys cannot be enumerated. This method
-   * looks up the usual spellings of each key and uses the first spelling that has a value. It
-   * otherwise behaves like {@link #builderFrom(Map, String)}. Prefer the map variant where
+   * looks up the usual spellings of each key and uses the first spelling that has a value. In all other respects, this method behaves like {@link #builderFrom(Map, String)}. Prefer the map variant where
    * possible, because <b>this method cannot detect a misspelt key</b>.
    *
-   * <p>This method also does not find the first key of a properties file with a byte-order mark,
+   * <p>If a properties file starts with a byte-order mark, this method does not find the file's first key,
    * because {@link java.util.Properties} keeps the mark in that key.
    *
    * {@snippet :
@@ -194,28 +189,27 @@ public interface Election extends AutoCloseable {
    *       grace period}, which defaults to 15 s for scheduled jobs.
    *   <li>If the lease is lost, the run is interrupted immediately.
    *   <li>The next leader logs a warning for each run that was interrupted or whose process
-   *       crashed. It repeats the run only if the schedule uses {@link Schedule#atLeastOnceWithin}.
+   *       crashed. That leader repeats the run only if the schedule uses {@link Schedule#atLeastOnceWithin}.
    *   <li>If a run throws, the exception is logged at ERROR and counted in {@link #tasks()}, and
    *       the schedule continues. If the function that computes the ticks throws, that function is
    *       called again after a delay.
-   *   <li>A run is <em>stuck</em> once it has taken at least 20 s, longer than the job's period,
-   *       and five times as long as the job's earlier runs. The member then logs one warning, and
+   *   <li>A run is considered <em>stuck</em> once it has been running for at least 20 s, for longer than the job's period, and for five times as long as the job's longest earlier run. The member then logs one warning, and
    *       reports the job in {@link #health()}.
    * </ul>
    *
-   * <p>The members keep one record for each job in memory, which {@link #jobs()} returns. A run
-   * starts only after a majority of the voters has recorded its tick. Therefore, as long as a
+   * <p>The members keep an in-memory record of each job, and {@link #jobs()} returns these records. A run
+   * starts only after a majority of the voters has recorded the run's tick. Therefore, as long as a
    * majority of the voters retains these records, a tick starts at most once, and no tick is lost
    * without a warning. Use {@link ScheduledRun#scheduledTime()} as an idempotency key if a
    * duplicate run would do harm even after a restart of all members. Members with a state directory
    * also save their records, so that a finished run is remembered after such a restart.
    *
    * @param name identifies the job in the log and in {@link #health()}; 1 to 256 characters, and
-   *     unique among the scheduled jobs of this election. An election can have up to 10,000
+   *     unique among the jobs scheduled on this {@code Election}, which can have up to 10,000
    *     scheduled jobs
    * @param schedule when the job runs
-   * @param job the work of one run
-   * @return the registration. Closing it cancels the schedule and interrupts a run in progress
+   * @param job the code to execute in each run
+   * @return the registration. Closing the registration cancels the schedule and interrupts a run in progress
    * @throws IllegalArgumentException if the name is invalid or in use, or the schedule is invalid
    * @throws IllegalStateException if this member is closed or has failed
    */
@@ -234,18 +228,16 @@ public interface Election extends AutoCloseable {
    * earlier run has ended. Tasks of different registrations run in parallel.
    *
    * <p>When the leadership is lost, {@link Leadership#isValid()} first becomes false, then the task
-   * is interrupted, and finally {@link ElectionEvent.LeadershipLost} is delivered. A hand-over
-   * waits for all tasks to end, for at most the task grace period, before it releases the lease.
+   * is interrupted, and finally {@link ElectionEvent.LeadershipLost} is delivered. In a hand-over, the leader waits up to the task grace period for all tasks to end, and then releases the lease.
    * Use {@link #runJobIfLeader} for work that a hand-over should not interrupt.
    *
    * <p>If the task returns or throws on its own, the member remains the leader, and the task does
    * not run again in the same term. To recover from exceptions, register the task with a
    * {@linkplain #whileLeader(LeadershipTask, OnFailure) failure policy}.
    *
-   * <p>Each run has the context class loader and the inheritable thread locals that the calling
-   * thread has during this call.
+   * <p>Each run inherits the calling thread's context class loader and inheritable thread locals, as captured by this call.
    *
-   * @param task the work of the leader
+   * @param task the task to run on the leader
    * @return the registration. Closing it prevents further runs and interrupts the current run,
    *     without waiting for that run to end. A run that closes its own registration is not
    *     interrupted
@@ -256,12 +248,12 @@ public interface Election extends AutoCloseable {
   /**
    * Runs a task whenever this member is the active leader, like {@link
    * #whileLeader(LeadershipTask)}, and applies a policy to failed runs. A run fails if it throws an
-   * exception while the leadership lasts and the registration is open. Each failure is logged with
+   * exception while this member is still the leader and the registration is open. Each failure is logged with
    * its stack trace and counted in {@link #tasks()}. An exception thrown after the leadership or
    * the registration has ended does not count as a failure, because the interrupt itself can cause
    * I/O operations to throw.
    *
-   * @param task the work of the leader
+   * @param task the task to run on the leader
    * @param onFailure whether to run the task again or to give up the leadership
    * @return the registration. Closing it also cancels the delay that follows a failure
    * @throws IllegalStateException if this member is closed or has failed
@@ -286,26 +278,23 @@ public interface Election extends AutoCloseable {
    *
    * <p><b>During a hand-over,</b> no new job starts, and the next leader waits for the running
    * jobs. A job is interrupted only after nine tenths of the {@linkplain ElectionBuilder#taskGrace
-   * task grace period}, so set the grace period higher than the duration of your longest job. A job
+   * task grace period}, so choose a grace period that is longer than your longest job. A job
    * can call {@link Leadership#isHandingOver()} to find out that it should finish soon. If the job
-   * runs inside a task, the interrupt of the task is deferred in the same way. <b>If the lease is
+   * runs inside a task, the task's interrupt is deferred in the same way. <b>If the lease is
    * lost,</b> even during a hand-over, the job is interrupted immediately.
    *
    * <p>A job counts as <em>interrupted</em> if its thread was interrupted for one of these reasons,
-   * if it ends after the lease has ended, or if it called {@link Leadership#isValid()} and got
-   * false, because it has then presumably stopped early. An interrupted job is not a failure. It is
+   * if it ends after the lease has ended, or if {@link Leadership#isValid()} returned false to the job, in which case the job has presumably stopped early. An interrupted job is not a failure. It is
    * logged, counted in {@link #runsCutShort()} and reported to the caller with a {@link
    * JobCutShortException}, and no member repeats it. {@link #isLeader()} also returns false during
    * a hand-over, but a job that stops for that reason counts as finished. Closing the registration
-   * of an enclosing task interrupts the job immediately, so close the election before the
-   * registration.
+   * of an enclosing task interrupts the job immediately, so close the {@code Election} before the registration.
    *
-   * <p><b>With the name of a {@linkplain #schedule scheduled job},</b> the call is a manual run of
-   * the scheduled job. The call returns false if the scheduled job is running, or if its tick is
-   * due and about to start. Otherwise the manual run has the grace period of the scheduled job,
+   * <p><b>If {@code name} is the name of a {@linkplain #schedule scheduled job},</b> the call counts as a manual run of the scheduled job. The call returns false if the scheduled job is running, or if its tick is
+   * due and about to start. Otherwise the manual run uses the scheduled job's grace period,
    * delays the next scheduled run, and appears in {@link #jobs()}.
    *
-   * <p>Calls with other names may be concurrent. A nested call is part of the enclosing job, so it
+   * <p>Calls with any other name may run concurrently. A nested call is part of the enclosing job, so it
    * runs even during a hand-over. The library never interrupts the thread on behalf of this job
    * after the call has returned. The call clears the library's interrupt, unless the interrupt is
    * also meant for an enclosing task or job. An interrupt from another source is preserved, unless
@@ -313,7 +302,7 @@ public interface Election extends AutoCloseable {
    *
    * @param name identifies the job in the log; use the same name for every run of the job. After a
    *     failure, {@link TaskStatus#failing()} is true until a job of that name succeeds
-   * @param job the work of the leader. Begin and commit any transaction inside the job, because a
+   * @param job the job to run on the leader. Begin and commit any transaction inside the job, because a
    *     hand-over does not wait for code that runs after this call
    * @return true if the job has finished; false if it was not started, which is always the case
    *     after {@link #close()}
@@ -370,17 +359,15 @@ public interface Election extends AutoCloseable {
    *
    * <p>This method blocks for at most the {@linkplain ElectionBuilder#closeTimeout close timeout}.
    * A replica whose vote the other members still need may block longer, by up to the duration of
-   * one failover. Tasks and listeners that are still running at the end of this time are
+   * one failover. Tasks and listeners that are still running when the time limit expires are
    * interrupted, logged and abandoned.
    *
-   * <p>The method also waits until the messages about the shutdown have been logged. A blocked
+   * <p>The method also waits until the shutdown messages have been logged. A blocked
    * logger adds at most 100 ms to the time limit, or 500 ms while the JVM is shutting down, and
    * does not delay the hand-over.
    *
-   * <p>This method is idempotent and never throws. A second call waits for the first call, within
-   * the same time limit. It may be called at any time, even while the member is starting or
-   * campaigning. When called from a listener, it does not wait for that listener to return. When
-   * called from a task, it does not block at all, and the member stops once the task has returned.
+   * <p>This method is idempotent and never throws. A second call waits for the first call, within the same time limit. This method may be called at any time, even while the member is starting or
+   * campaigning. When called from a listener, the method does not wait for that listener to return. When called from a task, the method does not block at all, and the member stops once the task has returned.
    * If the calling thread is interrupted, the method continues within its time limit and restores
    * the interrupt status.
    */
@@ -396,7 +383,7 @@ public interface Election extends AutoCloseable {
   Optional<Leader> leader();
 
   /**
-   * Blocks until this member knows a leader. Returns immediately if a leader is already known.
+   * Blocks until this member knows who the leader is. Returns immediately if a leader is already known.
    *
    * @param timeout the maximum time to wait
    * @return the leader, as returned by {@link #leader()}
@@ -417,10 +404,10 @@ public interface Election extends AutoCloseable {
   ElectionStatus status();
 
   /**
-   * Returns the scheduled jobs of the cluster, with their next ticks and their latest runs. This
+   * Returns the cluster's scheduled jobs, with their next ticks and their latest runs. This
    * method works on every member, even on a member that has no jobs itself, because the leader
    * sends its records to all members. The records may be about a second old. A job that is no
-   * longer scheduled on any member is removed no later than one day after its next tick. Never
+   * longer scheduled on any member is removed no later than one day after the job's next tick was due. Never
    * blocks or throws, even after {@link #close()}.
    *
    * @return the jobs, sorted by name; unmodifiable
@@ -430,7 +417,7 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns the status of this member's tasks, which includes whether any task has failed or is
+   * Returns the status of this member's tasks, including whether any task has failed or is
    * hanging. Never blocks or throws, even after {@link #close()}.
    *
    * @return the status of the tasks
@@ -442,7 +429,7 @@ public interface Election extends AutoCloseable {
   /**
    * Adds a listener for all subsequent events. The listener receives the events on its own virtual
    * thread, one at a time and in the order in which they happened. This method does not block. If a
-   * listener must not miss the first event, add it to the {@linkplain ElectionBuilder#listener
+   * listener must not miss the first event, add the listener to the {@linkplain ElectionBuilder#listener
    * builder} instead.
    *
    * @param listener receives later events
@@ -453,12 +440,11 @@ public interface Election extends AutoCloseable {
   Registration addListener(ElectionListener listener);
 
   /**
-   * Runs a task in one term only: in the current term if this member is the active leader, and
-   * otherwise in the next term in which it becomes active. The task is not run again once it has
+   * Runs a task in a single term: the current term if this member is the active leader, or otherwise the next term in which this member becomes active. The task is not run again once it has
    * started, even if it does not finish. In all other respects this method behaves like {@link
    * #whileLeader}.
    *
-   * @param task the work of the leader
+   * @param task the task to run on the leader
    * @return the registration, as from {@link #whileLeader}
    * @throws IllegalStateException if this member is closed or has failed
    */
@@ -471,7 +457,7 @@ public interface Election extends AutoCloseable {
    * becomes ineligible, it hands over as {@link #resign} does, and its tasks have the task grace
    * period to finish. While no member is eligible, there is no leader.
    *
-   * <p>This method waits neither for the hand-over nor for an election. It does nothing after
+   * <p>This method does not wait for the hand-over or for a new leader. It does nothing after
    * {@link #close()}.
    *
    * @param eligible whether this member may lead; initially the value of {@link
@@ -500,7 +486,7 @@ public interface Election extends AutoCloseable {
    * known.
    *
    * <p>This member first stops being active, interrupts its tasks, and waits for them for at most
-   * the task grace period. It then releases its lease and asks the best successor to take over,
+   * the task grace period. This member then releases its lease and asks the best successor to take over,
    * which takes two messages. Successors are ranked by the following criteria, in this order: the
    * highest priority, a round-trip time that the configured lease tolerates, the most recent
    * contact, and the shortest round-trip time. If the successor does not respond, this member asks
@@ -530,8 +516,7 @@ public interface Election extends AutoCloseable {
 
   /**
    * Gives up the leadership and hands over to the given member, as {@link #resign} does. Blocks. If
-   * it is known in advance that the successor cannot take over, this member remains the leader. If
-   * the given successor is this leader itself, the method does nothing and returns this leader.
+   * it is known in advance that the successor cannot take over, this member remains the leader. If the given successor is this member itself, the method does nothing and returns this member as the leader.
    *
    * <p>When called from a task, this method returns early, as {@link #resign} does.
    *
@@ -563,8 +548,7 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns how many calls to {@link #runJobIfLeader} and {@link #runIfLeader} were interrupted by
-   * the end of a leadership since the member started. Never blocks or throws, even after {@link
+   * Returns how many calls to {@link #runJobIfLeader} and {@link #runIfLeader} have been interrupted since the member started because the leadership ended. Never blocks or throws, even after {@link
    * #close()}.
    *
    * @return the number of interrupted runs
@@ -575,8 +559,7 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns the heartbeat interval and timeouts that this member currently uses. They are longer
-   * than the configured values while this member, or the leader that it follows, has {@linkplain
-   * ElectionBuilder#stretchUpTo(Duration) lengthened} them in response to delays. This method is a
+   * than the configured values while this member, or the leader that it follows, has {@linkplain ElectionBuilder#stretchUpTo(Duration) lengthened} the timeouts in response to delays. This method is a
    * volatile read that never blocks or throws, even after {@link #close()}.
    *
    * @return the heartbeat interval and timeouts in effect
@@ -594,8 +577,7 @@ public interface Election extends AutoCloseable {
    * <p>{@link ElectionEvent.MembersConfirmed} reports each confirmed step. A timeout, an interrupt
    * or the loss of leadership ends the call early, but does not undo any step. The exception's
    * message and {@link #status()} report which configuration is in effect. The leader keeps working
-   * on the change until a different change is requested. You can repeat the same call on whichever
-   * member is then the leader.
+   * on the change until a different change is requested. You can safely repeat the call on the current leader.
    *
    * @param members the complete new list of members, in any order, including this member if it is
    *     to stay
@@ -615,7 +597,7 @@ public interface Election extends AutoCloseable {
       throws InterruptedException, TimeoutException;
 
   /**
-   * Changes the members, one voter at a time.
+   * Changes the cluster's membership, one voter at a time.
    *
    * @param members the complete new list of members
    * @param timeout the maximum time to wait
@@ -637,14 +619,13 @@ public interface Election extends AutoCloseable {
    * does. If the supplier throws or returns an invalid list, the leader logs a warning, changes
    * nothing and calls the supplier again. This method does not block.
    *
-   * <p>If several groups of a process synchronize their members at the same address, at most eight
-   * groups change at a time. If none of the supplied members of such a group has a priority above
-   * the default, {@link Member#rankedFor} assigns the priorities when the group's members change. A
+   * <p>If several groups in one process synchronize their members at the same address, at most eight
+   * groups change at a time. If the supplier of such a group does not give any member a priority above the default, {@link Member#rankedFor} assigns the priorities when the group's members change. A
    * witness remains a witness, and a priority higher than the number of members is kept.
    *
    * @param members supplies the members; called on a virtual thread with the caller's context class
    *     loader and inheritable thread locals, and may block
-   * @param every the time between two calls of the supplier; positive
+   * @param every the interval between calls to the supplier; positive
    * @return the registration; closing it stops the synchronization
    * @throws IllegalArgumentException if {@code every} is not positive
    * @throws IllegalStateException if this member is closed or has failed
@@ -652,11 +633,10 @@ public interface Election extends AutoCloseable {
   Registration syncMembers(Supplier<List<Member>> members, Duration every);
 
   /**
-   * Makes this member forget the leader and wait for an election, as it does after a start. The
+   * Makes this member forget the leader and wait for an election, as it does at startup. The
    * member keeps its term, its vote, its lease commitments and its list of members. If this member
    * is the leader, it stops leading without a hand-over, so the other members have to wait until
-   * its lease has expired; prefer {@link #resign}. This method does not wait for the election, and
-   * blocks at most for one write to disk.
+   * its lease has expired; prefer {@link #resign}. This method does not wait for the election, and blocks for at most one disk write.
    *
    * @throws IllegalStateException if this member is closed or has failed
    */
@@ -672,17 +652,17 @@ public interface Election extends AutoCloseable {
    * @return the running members, in the order of the builders; close them with {@link #closeAll}
    * @throws ConfigurationException if the settings of a builder are invalid
    * @throws ElectionException if a member cannot start, or if the process would have more than
-   *     65,535 open elections; in the latter case no member was started
+   *     65,535 open {@code Election} instances; in the latter case no member was started
    */
   static List<Election> startAll(Collection<ElectionBuilder> builders) {
     return SideBySide.start(builders);
   }
 
   /**
-   * Closes many members in parallel, each as by {@link #close()}. Blocks until all members are
+   * Closes many members in parallel, as if by calling {@link #close()} on each. Blocks until all members are
    * closed, for at most the longest of their close timeouts.
    *
-   * @param elections the elections to close
+   * @param elections the members to close
    */
   static void closeAll(Collection<? extends Election> elections) {
     elections.forEach(Election::beginClose);
@@ -697,8 +677,7 @@ public interface Election extends AutoCloseable {
   default void beginClose() {}
 
   /**
-   * Returns the groups whose state is stored in a state directory, whether or not their elections
-   * are open. Blocks for disk I/O. A group that is not in the result has no stored state, so it
+   * Returns the groups whose state is stored in a state directory, whether or not an {@code Election} is currently open for them. Blocks for disk I/O. A group that is not in the result has no stored state, so it
    * starts from scratch.
    *
    * @param stateDirectory as given to {@link ElectionBuilder#stateDirectory}
@@ -711,15 +690,12 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Removes the records of groups that are no longer needed from a state directory, and frees their
-   * disk space. Other elections of this process may keep using the directory meanwhile. Blocks for
+   * Removes the records of obsolete groups from a state directory, and frees their disk space. Other groups in this process may continue to use the directory during the call. Blocks for
    * a few fsyncs, regardless of the number of groups. The removal is atomic: after a crash, either
    * all of the records are gone or none of them.
    *
-   * <p>Close a group on all members before you retire it on any member, and retire it on all
-   * members before you reuse its name. A member on which the group was retired has forgotten its
-   * votes. Members that still have their records therefore treat it like a member that has lost its
-   * disk, and do not count its vote.
+   * <p>Close a group on all members before you retire the group on any member, and retire the group on all members before you reuse the group name. A member on which the group was retired has forgotten its
+   * votes. Members that still have their records therefore treat that member as if it had lost its disk, and do not count its vote.
    *
    * <p><b>Fencing tokens.</b> If the name of a retired group is reused, the terms start again at 1.
    * A resource that remembers the highest fencing token then rejects the new leader, and would
@@ -735,7 +711,7 @@ public interface Election extends AutoCloseable {
    * @return the groups whose records were removed, sorted; unmodifiable
    * @throws ElectionException if one of the groups is open, another process is using the directory,
    *     or the directory holds no state; in these cases nothing is removed. Also thrown if the disk
-   *     fails, in which case the records may be gone, and the other elections in the directory fail
+   *     fails, in which case the records may be gone, and the other groups that use the directory fail
    *     at their next write
    */
   static List<String> retire(Path stateDirectory, Collection<String> groups) {
@@ -755,14 +731,13 @@ public interface Election extends AutoCloseable {
    * Runs a task on the calling thread if this member is the active leader, and otherwise returns
    * immediately. Calls may be concurrent and nested. Blocks only while the task runs.
    *
-   * <p>The run is treated like any other task: a hand-over and {@link #close()} wait for it for at
-   * most the task grace period, and {@link #resign} and {@code close()} behave as they do when
+   * <p>The run is treated like any other task: a hand-over and {@link #close()} wait up to the task grace period for the run to end, and {@link #resign} and {@code close()} behave as they do when
    * called from a task. When the leadership ends, the library interrupts the calling thread, but
    * never after this method has returned. This method clears the library's interrupt, and returns
    * true if the task ends with the resulting {@link InterruptedException}. An interrupt from
    * another source is preserved, unless it arrives after the library's interrupt.
    *
-   * @param task the work of the leader
+   * @param task the task to run on the leader
    * @return whether the task was run; always false after {@link #close()}
    * @throws Exception if the task throws; the exception is also logged, and counted in {@link
    *     #tasks()} or {@link #runsCutShort()}
@@ -776,9 +751,9 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Runs a task in one term only.
+   * Runs a task in a single term.
    *
-   * @param task the work of the leader
+   * @param task the task to run on the leader
    * @return the registration
    * @deprecated Use {@link #whileLeaderOnce}.
    */
@@ -791,7 +766,7 @@ public interface Election extends AutoCloseable {
    * Keeps the membership in sync with the members that a supplier returns.
    *
    * @param members called on a virtual thread
-   * @param every the time between two calls of the supplier
+   * @param every the interval between calls to the supplier
    * @return the registration
    * @deprecated Use {@link #syncMembers}.
    */

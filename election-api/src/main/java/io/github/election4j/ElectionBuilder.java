@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
  * <ul>
  *   <li>the members of the cluster, set with {@link #member(String, String)}, {@link
  *       #expectMembers} or {@link #joining};
- *   <li>the place where its vote is stored, set with exactly one of {@link #stateDirectory}, {@link
+ *   <li>where the member's vote is stored, set with exactly one of {@link #stateDirectory}, {@link
  *       #voteStore} and {@link #volatileVotes()}.
  * </ul>
  *
@@ -39,8 +39,7 @@ import java.util.function.UnaryOperator;
  * cluster the same settings. The initial members of a cluster must have the same list of members.
  *
  * <p>{@link #start()} validates all settings and reports all errors together. Only a null argument
- * is rejected immediately, with a {@link NullPointerException} that has the name of the parameter.
- * A builder is not thread-safe. It can be reused after {@code start()}.
+ * is rejected immediately, with a {@link NullPointerException} whose message is the parameter's name. A builder is not thread-safe. A builder can be reused after {@code start()}.
  *
  * @since 0.1
  */
@@ -87,14 +86,12 @@ public final class ElectionBuilder {
    * Election#updateMembers} and {@link Election#syncMembers} are rejected.
    *
    * <p>At most one leader is active, <b>provided that the replica list contains every running
-   * process.</b> The list may lag behind the processes by the {@linkplain #replicaStaleness
-   * staleness}. A cluster is bootstrapped only when every listed process has responded and has been
-   * running for at least the staleness. The same condition applies after most voters have crashed
+   * process.</b> The list may be out of date by up to the {@linkplain #replicaStaleness staleness} setting. A cluster is bootstrapped only when every listed process has responded and has been running for at least the staleness period. The same condition applies after most voters have crashed
    * at the same time.
    *
    * <p>On Kubernetes, prefer a list of pods. The staleness of such a list is zero, so the first
    * leader is elected within seconds. A list of pods requires the artifact {@code
-   * election-kubernetes}, and a Role that permits listing the pods of the namespace.
+   * election-kubernetes}, and a Kubernetes Role that permits listing the pods in the namespace.
    *
    * <p>{@link #start()} rejects the following replica lists, which cannot be correct:
    *
@@ -126,9 +123,8 @@ public final class ElectionBuilder {
    * a supplier.
    *
    * @param addresses returns the addresses of all running replicas, spelled the same on every
-   *     replica. The supplier is called about once a second on a virtual thread while this member
-   *     is the leader or knows no leader, and once by {@link #start()} unless {@link
-   *     #replicaAddress} is set. It may block. If the supplier throws or returns an empty
+   *     replica. The supplier is called about once a second on a virtual thread while this member is the leader or has no known leader, and once by {@link #start()} unless {@link
+   *     #replicaAddress} is set. The supplier may block. If the supplier throws or returns an empty
    *     collection, the call has no effect
    * @return this builder
    */
@@ -178,14 +174,12 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Stores the term, the vote and the configuration in a directory. They are fsynced before each
-   * reply that depends on them. The directory belongs to this member permanently; never copy it or
-   * restore it from a backup. A member that has lost its directory cannot vote until it is removed
+   * Stores the term, the vote and the configuration in a directory. This state is fsynced before each reply that depends on it. The directory belongs to this member permanently; never copy the directory or restore it from a backup. A member that has lost its directory cannot vote until it is removed
    * from the cluster and added again, for example with {@code election members replace}. The member
    * can keep its id.
    *
    * <p>A process that takes part in several groups uses the same directory and the same member id
-   * for all groups. The records of the groups then share fsyncs.
+   * for all groups. The groups then share fsyncs.
    *
    * @param directory on a local disk; created if it does not exist
    * @return this builder
@@ -197,7 +191,7 @@ public final class ElectionBuilder {
 
   /**
    * Sets the name of the cluster. Members reject messages from other groups, so a wrong address
-   * cannot connect two clusters. Elections of different groups can share a process, an address and
+   * cannot connect two clusters. Different groups can share a process, an address and
    * a state directory.
    *
    * @param group the name, with the same syntax as a member id; default {@code default}
@@ -228,8 +222,7 @@ public final class ElectionBuilder {
    * A {@linkplain Election#runJobIfLeader job} is interrupted after nine tenths of the grace
    * period; any other task is interrupted immediately.
    *
-   * @param grace 0 to 60 minutes, and at most two thirds of the close timeout. If the close timeout
-   *     is not set, it is raised as necessary. The default is 1 s, or 15 s for {@linkplain
+   * @param grace 0 to 60 minutes, and at most two thirds of the close timeout. If the close timeout is not set, its default is raised to satisfy this rule. The default is 1 s, or 15 s for {@linkplain
    *     Election#schedule scheduled jobs}
    * @return this builder
    */
@@ -243,8 +236,7 @@ public final class ElectionBuilder {
    * members still need may take longer, by up to the duration of one failover, which is 7 s with
    * the default timeouts.
    *
-   * @param timeout at least one and a half times the task grace period, and at most 90 minutes. If
-   *     the grace period is not set, it is lowered as necessary. The default is 2 s, or 22.5 s
+   * @param timeout at least one and a half times the task grace period, and at most 90 minutes. If the grace period is not set, its default is lowered to satisfy this rule. The default is 2 s, or 22.5 s
    *     while {@linkplain Election#schedule jobs are scheduled}
    * @return this builder
    */
@@ -263,7 +255,7 @@ public final class ElectionBuilder {
    *     nothing was started
    * @throws ElectionException if the member cannot start: the address is in use, the state
    *     directory belongs to another member, cannot be written or is in use, or the process has
-   *     65,535 open elections; nothing is left open
+   *     65,535 open {@code Election} instances; nothing is left open
    */
   public Election start() {
     return checked(new Providers()).get();
@@ -281,8 +273,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets whether this member may become the leader as soon as it has started. Pass false for a
-   * member that should vote immediately but lead only later, and call {@link Election#eligible}
+   * Sets whether this member may become the leader as soon as it has started. Pass false for a member that should vote immediately but should not lead yet, and call {@link Election#eligible}
    * when the application is ready.
    *
    * @param atStart whether the member is initially eligible; default true
@@ -310,9 +301,7 @@ public final class ElectionBuilder {
   /**
    * Sets the address of this replica. By default, the replica uses the first address in the replica
    * list that belongs to this machine and is free. If a DNS name does not list this machine yet,
-   * the replica uses the address of the machine's host name. As long as the replica does not belong
-   * to a cluster, it switches to another address if the replica list omits its current address and
-   * contains another address of this machine. Its {@linkplain ElectionStatus#memberId id} then
+   * the replica uses the address of the machine's host name. Until the replica belongs to a cluster, it can switch addresses: it does so if the replica list omits the current address but contains another address of this machine. The replica's {@linkplain ElectionStatus#memberId id} then
    * changes, but its tasks and listeners remain registered.
    *
    * <p>A replica never switches away from an address that is set with this method. If the address
@@ -343,14 +332,11 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the <em>staleness</em> of the replica list: the longest time by which the list may lag
-   * behind the running processes, including all caches. The bootstrap of a cluster is delayed by
-   * this time. A value that is too low can result in two active leaders.
+   * Sets the <em>staleness</em> of the replica list: the maximum time that the list may take to reflect the running processes, including the delay of all caches. Cluster bootstrap is delayed by this time. A value that is too low can result in two active leaders.
    *
    * @param longest the maximum lag. The default is 0 for a fixed list, for pods and for {@code
    *     localhost}, and 70 s for a supplier. For a DNS name, the default is 40 s plus the JVM's
-   *     address cache time ({@code networkaddress.cache.ttl}, counted as at least 30 s), which is
-   *     usually also 70 s. A value below the cache time in the JVM's properties is raised to the
+   *     address cache time ({@code networkaddress.cache.ttl}, counted as at least 30 s), which usually totals 70 s. A value below the cache time in the JVM's properties is raised to the
    *     cache time, with a warning
    * @return this builder
    */
@@ -374,8 +360,7 @@ public final class ElectionBuilder {
 
   /**
    * Makes this member join a running cluster instead of bootstrapping a new cluster. The member
-   * starts without a list of members and does not campaign. It receives the list from the leader
-   * once an operator has added it by calling {@link Election#updateMembers} on the leader.
+   * starts without a list of members and does not campaign. The leader sends it the list once an operator has added the member by calling {@link Election#updateMembers} on the leader.
    *
    * @param address the address of this member
    * @return this builder
@@ -390,23 +375,21 @@ public final class ElectionBuilder {
    * Each member calls the supplier until the result contains at least {@code count} members. The
    * first {@code count} of those members, ordered by id, become the initial members, and any other
    * member joins as with {@link #joining}. Pass only this member itself to {@link #member(String,
-   * String)}. A member that already has a stored record of a cluster does not call the supplier.
+   * String)}. A member whose stored state shows that it already belongs to a cluster does not call the supplier.
    *
    * <p>All members must use the same count, and their suppliers must eventually return the same
    * members. No member becomes the leader until all initial members have the same list, and every
-   * other member in the supplier's result has confirmed that it does not belong to a cluster. If
-   * any of them already belongs to a cluster, this member waits to be added to that cluster.
+   * other member in the supplier's result has confirmed that it does not belong to a cluster. If any discovered member already belongs to a cluster, this member waits to be added to that cluster.
    *
-   * <p>An initial member has the priority that the supplier assigns to it, unless the member sets a
+   * <p>An initial member uses the priority assigned by the supplier, unless the member sets a
    * {@link #priority} other than the default. If the supplier does not assign priorities and
    * several groups discover their members at the same address, {@link Member#rankedFor} assigns the
    * priorities in each group.
    *
    * @param count the number of initial members; at least 2
-   * @param supplier supplies the members, for example {@link MemberSuppliers#hosts}. It is called
-   *     about once a second on its own virtual thread, and may block. If it throws, or returns null
+   * @param supplier supplies the members, for example {@link MemberSuppliers#hosts}. The supplier is called about once a second on its own virtual thread, and may block. If the supplier throws, or returns null
    *     or a list that violates the {@link MembershipRules}, the error is logged and the supplier
-   *     is called again. It is never called after {@link Election#close()}
+   *     is called again. The supplier is never called after {@link Election#close()}
    * @return this builder
    */
   public ElectionBuilder expectMembers(int count, Supplier<List<Member>> supplier) {
@@ -417,10 +400,9 @@ public final class ElectionBuilder {
 
   /**
    * Sets the priority of this member, overriding its priority in the list of members. Initial
-   * members need not know each other's priorities: each member declares its own priority, and the
-   * leader records it when the member first confirms the configuration. From then on, only {@link
+   * members need not know each other's priorities: each member declares its own priority, and the leader records that priority when the member first confirms the configuration. From then on, only {@link
    * Election#updateMembers} changes the priority, and this setting has no effect, even after a
-   * restart. A member that joins a running cluster has the priority with which it was added.
+   * restart. A member that joins a running cluster uses the priority that was specified when it was added.
    *
    * @param priority rank among candidates, higher first; 0 for a witness, which votes and never
    *     leads; at most 1,000,000
@@ -435,8 +417,8 @@ public final class ElectionBuilder {
    * Makes the leader hand over to a voter of higher priority, so that the leadership returns to the
    * preferred member after a failure. The preferred member must first respond without interruption
    * for the given time, so that the leadership does not keep returning to a member that fails
-   * often. Even a leader that an operator has chosen hands over. Together with {@link
-   * Member#rankedFor}, this setting spreads the leaders of many groups across all members again.
+   * often. This applies even to a leader that an operator has chosen. Together with {@link
+   * Member#rankedFor}, this setting rebalances the leaders of many groups across all members.
    *
    * @param steady how long the preferred member must respond, for example 30 s; at least the
    *     maximum election timeout. The default is 0, which disables these hand-overs
@@ -465,7 +447,7 @@ public final class ElectionBuilder {
    * Sets whether a new cluster derives its first term from the wall clock, in hundredths of a
    * second since 1970, instead of starting at 1. A cluster that is re-created then issues higher
    * fencing tokens than its predecessor. Such terms need 64 bits. Enable this setting on all
-   * initial members or on none. It has no effect on an existing cluster. Replicas always derive the
+   * initial members or on none. The setting has no effect on an existing cluster. Replicas always derive the
    * first term from the clock.
    *
    * @param enabled whether to derive the first term from the clock; default false
@@ -479,7 +461,7 @@ public final class ElectionBuilder {
   /**
    * Keeps the term, the vote and the configuration in a store that the application provides.
    *
-   * @param provider opens the store
+   * @param provider the provider that opens the store
    * @return this builder
    */
   public ElectionBuilder voteStore(VoteStoreProvider provider) {
@@ -488,7 +470,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Keeps the term and the vote in memory only. Use this option for tests, and for work that may
+   * Keeps the term and the vote only in memory. Use this option for tests, and for work that may
    * safely happen twice. For other processes without disks, use {@link #replicas(String)}.
    *
    * <p>A restarted member has forgotten its vote and its lease commitments, and can vote a second
@@ -521,22 +503,20 @@ public final class ElectionBuilder {
 
   /**
    * Sets how far the timeouts may grow, or <em>stretch</em>, when this process observes delays. If
-   * delays such as garbage collection pauses come close to making a lease expire, the members of
-   * the process lengthen the lease, the election timeouts and the RPC timeout in proportion. The
+   * delays such as garbage collection pauses come close to making a lease expire, the members in this process lengthen the lease, the election timeouts and the RPC timeout in proportion. The
    * timeouts return to their configured values 30 s after an isolated delay, two minutes after a
    * delay that caused a failover, and five minutes after a recurring delay. Longer timeouts make a
    * failover slower, but never affect safety. {@link Election#timing()} returns the timeouts in
    * effect.
    *
    * <p>By default, the lease duration and the minimum election timeout start at 1 s and can grow to
-   * 2 s. If the maximum timeout is set below 1 s, they start at the values of {@link
+   * 2 s. If the maximum timeout is set below 1 s, both start at the values of {@link
    * ElectionSettings.Timing#LOCAL}. If you set a preset or any individual timing value, all
    * timeouts are fixed unless you also call this method. For example, {@code
-   * timing(Timing.LOCAL).stretchUpTo(Duration.ofSeconds(2))} gives a failover in about 0.2 s, but a
-   * pause of 0.1 s can then interrupt the leader.
+   * timing(Timing.LOCAL).stretchUpTo(Duration.ofSeconds(2))} gives a failover in about 0.2 s, but a pause of 0.1 s is then enough to interrupt the leader's work.
    *
    * @param ceiling the maximum timeout, that is, the highest value to which the minimum election
-   *     timeout may grow. It must be at least the configured minimum election timeout; if the two
+   *     timeout may grow. The value must be at least the configured minimum election timeout; if the two
    *     are equal, the timeouts are fixed
    * @return this builder
    */
@@ -556,8 +536,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the interval between the leader's heartbeats. Timing values that you do not set are then
-   * taken from {@link ElectionSettings.Timing#LOCAL} and scaled up in proportion.
+   * Sets the interval between the leader's heartbeats. If you call this method, any timing values that you do not set are taken from {@link ElectionSettings.Timing#LOCAL} and scaled up in proportion.
    *
    * @param interval at most half of the minimum election timeout; default 125 ms
    * @return this builder
@@ -585,8 +564,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the timeout of a request to another member. Timing values that you do not set are then
-   * taken from {@link ElectionSettings.Timing#LOCAL} and scaled up in proportion.
+   * Sets the timeout for requests to other members. If you call this method, any timing values that you do not set are taken from {@link ElectionSettings.Timing#LOCAL} and scaled up in proportion.
    *
    * @param timeout at most the minimum election timeout; by default 1 s, and lengthened after
    *     delays
@@ -602,7 +580,7 @@ public final class ElectionBuilder {
    * become active for this long. To allow for the clock drift {@code d}, the lease that the leader
    * holds is slightly shorter: {@code promise * (1 - d) / (1 + d)}.
    *
-   * <p>Timing values that you do not set are then taken from {@link ElectionSettings.Timing#LOCAL}
+   * <p>If you call this method, any timing values that you do not set are taken from {@link ElectionSettings.Timing#LOCAL}
    * and scaled up in proportion. With a lease duration below 150 ms, the heartbeat interval is
    * scaled down with the lease.
    *
@@ -616,7 +594,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the maximum error in the rate of any member's clock. Leadership is exclusive only while
+   * Sets the maximum clock drift, that is, the largest rate error of any member's clock. Leadership is exclusive only while
    * all clocks stay within this bound.
    *
    * @param drift a fraction, at least 0 and less than 0.5; default 0.1, which is 10%; a clock that
@@ -645,8 +623,7 @@ public final class ElectionBuilder {
    * ElectionSettings.Lease} lists the conditions for enabling this setting, and the consequences if
    * they are not met.
    *
-   * <p>Do not enable this setting if any member runs on Windows. It has no effect between Windows
-   * machines whose firewall drops connection attempts, and without such a firewall a live process
+   * <p>Do not enable this setting if any member runs on Windows. The setting has no effect between Windows machines whose firewall drops connection attempts, and without such a firewall a live process
    * can refuse connections.
    *
    * @param stated whether you assert that those conditions hold; default false
@@ -684,7 +661,7 @@ public final class ElectionBuilder {
    * Sets the transport. The builder then does not search for a transport, and ignores a transport
    * name that was set earlier.
    *
-   * @param provider opens the transport
+   * @param provider the provider that opens the transport
    * @return this builder
    */
   public ElectionBuilder transport(TransportProvider provider) {
@@ -706,7 +683,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Returns the current settings. They are not validated until the member starts.
+   * Returns the current settings. The settings are not validated until the member starts.
    *
    * @return the settings, with computed values for the timeouts that were not set
    */
@@ -745,7 +722,7 @@ public final class ElectionBuilder {
    * new io.github.election4j.core.runtime.CoreElectionEngine()} on the class path, or an engine
    * found by the program's own {@link java.util.ServiceLoader}.
    *
-   * @param instance runs the member
+   * @param instance the engine that runs the member
    * @return this builder
    */
   public ElectionBuilder engine(ElectionEngine instance) {
@@ -754,8 +731,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets a function that rewrites the messages in the member's log and health. The Spring starter
-   * uses it so that the messages refer to the starter's own property names.
+   * Sets a function that rewrites the member's log messages and health messages. The Spring starter uses this method to make the messages refer to the starter's own property names.
    *
    * @param rewrite receives each message and returns its replacement; must return quickly
    * @return this builder
@@ -785,8 +761,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Removes the placeholder id and member that {@code builderFrom()} sets if no property identifies
-   * the member. A program can then read its settings from properties, and pass the replica list by
+   * Removes the placeholder id and member that {@code builderFrom()} sets when no property identifies the member. This allows a program to read its settings from properties, and pass the replica list by
    * calling {@code replicas()}.
    */
   private void dropSubstitute() {

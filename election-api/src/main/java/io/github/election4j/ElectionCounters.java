@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The counters of a member since it started, as a part of {@link ElectionStatus}. A counter never
+ * A member's counters since it started, as part of {@link ElectionStatus}. A counter never
  * decreases, and is reset to 0 when the member restarts. Counters that are broken down by kind are
  * maps, which have no entry for a kind that has not occurred. Each number is exact, but related
  * counters may be read at slightly different moments. Immutable; no component is null.
@@ -26,7 +26,7 @@ import java.util.Map;
  * @param leaderships how often this member gained and lost the leadership, and the time without a
  *     known leader
  * @param heartbeats heartbeats that this member sent as the leader
- * @param messages refused messages, and the counters of the transport
+ * @param messages refused messages, and the transport's counters
  * @param writes writes to the vote store, each with an fsync
  * @param events events that are queued for listeners
  * @since 0.1
@@ -61,14 +61,13 @@ public record ElectionCounters(
   }
 
   /**
-   * Counts the elections that this member began, and its replies to other candidates. Each election
-   * that this member began is won, lost or still running. A pre-vote alone is not an election.
+   * Counts the elections that this member started as a candidate, and this member's replies to other candidates. Each such election has been won, has been lost, or is still in progress. A pre-vote alone is not an election.
    *
    * @param begun how many times this member asked for votes in a new term
    * @param won how many of these elections this member won
    * @param lost how many of these elections this member lost, by reason
-   * @param votes the answers of this member to vote requests
-   * @param preVotes the answers of this member to pre-vote requests
+   * @param votes this member's replies to vote requests
+   * @param preVotes this member's replies to pre-vote requests
    * @since 0.1
    */
   public record Elections(
@@ -88,23 +87,22 @@ public record ElectionCounters(
    * @since 0.1
    */
   public enum Defeat {
-    /** The votes did not arrive in time: they were split, or too few voters are reachable. */
+    /** The candidate did not receive enough votes in time, because the vote was split or too few voters were reachable. */
     TIMED_OUT,
     /** So many voters refused the vote request that the candidate could not win. */
     REFUSED,
     /** Another member won the election, or started a higher term. */
     OVERTAKEN,
     /**
-     * The election was over before the candidate's own vote was on disk: this member's disk is
-     * slower than the disks of the other members.
+     * The election was over before the candidate's own vote was on disk: this member's disk is slower than the other members' disks.
      */
     BEFORE_OWN_VOTE,
-    /** The candidate was reset, suspended or closed, or failed; or its configuration changed. */
+    /** The candidate abandoned the election because it was reset, suspended or closed, because it failed, or because its configuration changed. */
     INTERRUPTED
   }
 
   /**
-   * Counts the granted and refused requests of one kind.
+   * Counts the vote requests, or the pre-vote requests, that this member granted and refused.
    *
    * @param granted the number of granted requests
    * @param refused the number of refused requests, by reason
@@ -125,7 +123,7 @@ public record ElectionCounters(
    *
    * @param gained how often this member became the active leader, by cause
    * @param lost how many of these leaderships have ended, by cause
-   * @param absence the time in which this member knew no leader
+   * @param absence the time that this member spent without a known leader
    * @since 0.1
    */
   public record Leaderships(Map<Gain, Long> gained, Map<Loss, Long> lost, Absence absence) {
@@ -179,7 +177,7 @@ public record ElectionCounters(
   }
 
   /**
-   * The time during which {@link Election#leader()} was empty, over the lifetime of the member. A
+   * The time during which {@link Election#leader()} was empty, over the member's lifetime. A
    * failover takes up to one election timeout longer than this time, because a dead leader is still
    * reported as the leader until the timeout has passed.
    *
@@ -204,16 +202,14 @@ public record ElectionCounters(
    *
    * @param sent the number of heartbeats sent
    * @param answered the number of heartbeats that were answered, whether accepted or refused
-   * @param late the number of answers that came too late to renew the lease in time, that is, after
-   *     more than the current length of the lease minus one heartbeat interval
+   * @param late the number of replies that arrived too late for a timely lease renewal, that is, replies that took longer than the current lease length minus one heartbeat interval
    * @param failed the number of heartbeats that were not answered in time, or could not be sent
    * @since 0.1
    */
   public record Heartbeats(long sent, long answered, long late, long failed) {}
 
   /**
-   * Counts refused messages and indications that a peer has crashed, and includes the counters of
-   * the transport.
+   * Counts refused messages and indications that a peer has crashed, and includes the transport's counters.
    *
    * @param refusedRequests requests that were refused because a correct member would not send them.
    *     They may come from a duplicated process, a member with a wiped disk, or an attacker
@@ -222,7 +218,7 @@ public record ElectionCounters(
    *     Refusal#OTHER_DISK}, {@link Refusal#EARLIER_START} or {@link Refusal#IMPLAUSIBLE}
    * @param evidence the indications, reported by the transport, that a peer's process has
    *     terminated
-   * @param transport the counters of the transport, by their documented names, in display order:
+   * @param transport the transport's counters, keyed by their documented names, in display order:
    *     for example accepted connections, and refused connections by reason
    * @since 0.1
    */

@@ -81,8 +81,7 @@ public sealed interface ElectionEvent {
   }
 
   /**
-   * The member has learned of a new leader, or has lost its leader. The new leader is elected, but
-   * perhaps not active yet.
+   * The member has learned of a new leader, or has lost its leader. A new leader has been elected, but may not be active yet.
    *
    * @param term the term
    * @param leader the new leader; empty if no leader is known
@@ -107,7 +106,7 @@ public sealed interface ElectionEvent {
   /**
    * This member has stopped being the active leader. Every {@link LeadershipGained} event is
    * followed by this event before the next {@code LeadershipGained}, and this event is never
-   * dropped. By the time it is delivered, {@link Leadership#isValid()} is false and the tasks have
+   * dropped. By the time this event is delivered, {@link Leadership#isValid()} is false and the tasks have
    * been interrupted. During a hand-over, {@linkplain Election#runJobIfLeader jobs} may still be
    * finishing, so do not close their resources in response to this event.
    *
@@ -127,7 +126,7 @@ public sealed interface ElectionEvent {
    * A task is still running after the loss of leadership, and has exceeded the task grace period.
    * If the leadership ended in a hand-over, the lease was therefore not released.
    *
-   * @param term the term of the task
+   * @param term the term in which the task started
    * @param overrun the time since the task was interrupted
    * @since 0.1
    */

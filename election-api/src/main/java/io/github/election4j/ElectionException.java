@@ -5,7 +5,7 @@
 package io.github.election4j;
 
 /**
- * Thrown if an operation of an election fails. The message states what was wrong, what was
+ * Thrown if an {@link Election} operation fails. The message states what was wrong, what was
  * expected, and what to do.
  *
  * @since 0.1

@@ -7,15 +7,15 @@ package io.github.election4j;
 import static java.util.Objects.requireNonNull;
 
 /**
- * The liveness and readiness of a member, for the probes of a supervisor such as Kubernetes: see
+ * A member's liveness and readiness, for health probes from a supervisor such as Kubernetes: see
  * {@link Election#health()}.
  *
  * <p>A member is <b>live</b> if it is taking part in elections, or is able to. A member that is not
  * live never recovers by itself and must be restarted. Never restart a member merely because there
  * is no leader: a restart does not help, and may delay the election.
  *
- * <p>A member is <b>ready</b> if it is the active leader or knows a leader. A voter is not ready if
- * the cluster ignores its vote, as it does after the voter has lost its state directory.
+ * <p>A member is <b>ready</b> if it is the active leader or knows who the leader is. A voter is not ready if
+ * the cluster ignores its vote, which happens after the voter has lost its state directory.
  *
  * <table>
  * <caption>The conditions of a member</caption>
@@ -32,13 +32,13 @@ import static java.util.Objects.requireNonNull;
  * <tr><th scope="row">the member follows a leader, but has lost its state directory and thus its
  *     vote, and must be removed and added again</th>
  *   <td>{@link Condition#JOINING}</td><td>yes</td><td>no</td></tr>
- * <tr><th scope="row">no leader is known: after the start, and in each election</th>
+ * <tr><th scope="row">no leader is known: at startup, and during each election</th>
  *   <td>{@link Condition#NO_LEADER}</td><td>yes</td><td>no</td></tr>
  * <tr><th scope="row">other members report a leader, but this member receives nothing from that
  *     leader</th>
  *   <td>{@link Condition#LEADER_UNHEARD}</td><td>yes</td><td>no</td></tr>
  * <tr><th scope="row">the member was elected and is not active yet, or is handing over; or the
- *     initial members have found each other and do not agree yet</th>
+ *     initial members have found each other but do not agree yet</th>
  *   <td>{@link Condition#LEADER_NOT_ACTIVE}</td><td>yes</td><td>no</td></tr>
  * <tr><th scope="row">the member follows a leader, as a voter or as an observer</th>
  *   <td>{@link Condition#WELL}</td><td>yes</td><td>yes</td></tr>
@@ -79,8 +79,8 @@ public record ElectionHealth(Condition condition, String detail) {
   }
 
   /**
-   * Returns whether the member is the active leader, or knows a leader. A voter is not ready if the
-   * cluster ignores its vote, as it does after the voter has lost its state directory.
+   * Returns whether the member is the active leader, or knows who the leader is. A voter is not ready if the
+   * cluster ignores its vote, which happens after the voter has lost its state directory.
    *
    * @return true if the condition is {@link Condition#WELL}
    */
@@ -89,7 +89,7 @@ public record ElectionHealth(Condition condition, String detail) {
   }
 
   /**
-   * The conditions of a member; the table in {@link ElectionHealth} explains them.
+   * The possible health conditions of a member. The table in {@link ElectionHealth} explains each condition.
    *
    * @since 0.1
    */

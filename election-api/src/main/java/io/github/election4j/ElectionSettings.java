@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of a member: its group, timeouts, lease and hand-over. Instances are immutable;
+ * A member's settings: its group, timeouts, lease and hand-over. Instances are immutable;
  * start from {@link #DEFAULTS} and derive new settings with the {@code with…} methods. Null
  * arguments are rejected immediately. {@link #faults()} validates everything else and reports all
  * errors together.
@@ -20,7 +20,7 @@ import java.util.List;
  * never affect safety as long as each member's {@code maxClockDrift} is correct, because a voter
  * commits to the lease duration that the leader's message requests.
  *
- * @param group the name of the cluster; members refuse messages of other groups; 1 to 128 of the
+ * @param group the name of the cluster; members refuse messages from other groups; 1 to 128 of the
  *     characters {@code A-Z a-z 0-9 . _ : -}, beginning with a letter or a digit
  * @param timing heartbeats and timeouts
  * @param lease the lease that makes leadership exclusive
@@ -33,8 +33,7 @@ public record ElectionSettings(
     String group, Timing timing, Lease lease, int minimumQuorum, HandOver handOver) {
 
   /**
-   * The default settings, with the fixed timeouts of {@link Timing#LOCAL}. They match the defaults
-   * of a builder except for the timing: a builder on which no timing is set uses a lease duration
+   * The default settings, with the fixed timeouts of {@link Timing#LOCAL}. These settings match the builder's defaults except for the timing: a builder on which no timing is set uses a lease duration
    * of 1 s, which is {@linkplain ElectionBuilder#stretchUpTo(Duration) lengthened} after delays.
    */
   public static final ElectionSettings DEFAULTS =
@@ -54,9 +53,9 @@ public record ElectionSettings(
   }
 
   /**
-   * The heartbeat interval and the timeouts of a member. Each duration is 1 ms to 1 hour.
+   * A member's heartbeat interval and timeouts. Each duration is 1 ms to 1 hour.
    *
-   * @param heartbeatInterval the time between two heartbeats of a leader; at most half of {@code
+   * @param heartbeatInterval the interval between a leader's heartbeats; at most half of {@code
    *     minElectionTimeout}, so that one lost heartbeat does not cause an election
    * @param minElectionTimeout the shortest time without a heartbeat after which a follower starts
    *     an election; until then the follower assumes that the leader is alive
@@ -119,7 +118,7 @@ public record ElectionSettings(
   }
 
   /**
-   * The settings of the lease that makes leadership exclusive. A leader holds the lease while a
+   * The settings for the lease, which makes leadership exclusive. A leader holds the lease while a
    * quorum is committed not to help any other member become active.
    *
    * <p>By enabling {@code refusedMeansDead}, you assert that a refused connection to a member
@@ -130,11 +129,11 @@ public record ElectionSettings(
    *
    * <ul>
    *   <li>The address belongs to the member's own host. No proxy, load balancer, port mapping, NAT
-   *       or floating address answers for it. The address does not move to another host while the
+   *       or floating address answers at that address. The address does not move to another host while the
    *       process may still run. A published container port is such a mapping.
    *   <li>No firewall rejects connections with a reset or with "port unreachable". Dropped packets
    *       do no harm.
-   *   <li>All work of the leader runs inside the member's process. Child processes may outlive it.
+   *   <li>All of the leader's work runs inside the member's process, and not in child processes, which may outlive the member.
    *   <li>The transport listens for as long as the member may be active, as {@link
    *       io.github.election4j.spi.Transport#close} requires. The socket transport meets this
    *       condition.
@@ -145,8 +144,7 @@ public record ElectionSettings(
    *
    * <p>If one of these conditions does not hold, members may mistake a live leader for a dead one.
    * Two leaders can then be active for up to one lease, and only the fencing token protects your
-   * data. A member relies only on refusals of its own connection attempts, at the address where it
-   * had previously connected to the leader's process. A timeout, a reset or an unreachable host
+   * data. A member treats a refusal as proof only if its own connection attempt was refused, at an address where it had previously connected to the leader's process. A timeout, a reset or an unreachable host
    * proves nothing.
    *
    * @param promise the lease duration, for which a voter that acknowledges a heartbeat does not
@@ -238,7 +236,7 @@ public record ElectionSettings(
    * Returns a copy of these settings with the given group.
    *
    * @param newGroup the name of the cluster
-   * @return changed settings
+   * @return the modified copy
    */
   public ElectionSettings withGroup(String newGroup) {
     return new ElectionSettings(newGroup, timing, lease, minimumQuorum, handOver);
@@ -248,7 +246,7 @@ public record ElectionSettings(
    * Returns a copy of these settings with the given timing.
    *
    * @param newTiming heartbeats and timeouts
-   * @return changed settings
+   * @return the modified copy
    */
   public ElectionSettings withTiming(Timing newTiming) {
     return new ElectionSettings(group, newTiming, lease, minimumQuorum, handOver);
@@ -258,7 +256,7 @@ public record ElectionSettings(
    * Returns a copy of these settings with the given lease settings.
    *
    * @param newLease the new lease
-   * @return changed settings
+   * @return the modified copy
    */
   public ElectionSettings withLease(Lease newLease) {
     return new ElectionSettings(group, timing, newLease, minimumQuorum, handOver);
@@ -268,7 +266,7 @@ public record ElectionSettings(
    * Returns a copy of these settings with the given minimum quorum.
    *
    * @param newMinimumQuorum the minimum number of voters in a quorum
-   * @return changed settings
+   * @return the modified copy
    */
   public ElectionSettings withMinimumQuorum(int newMinimumQuorum) {
     return new ElectionSettings(group, timing, lease, newMinimumQuorum, handOver);
@@ -278,14 +276,14 @@ public record ElectionSettings(
    * Returns a copy of these settings with the given hand-over settings.
    *
    * @param newHandOver how a member stops leading
-   * @return changed settings
+   * @return the modified copy
    */
   public ElectionSettings withHandOver(HandOver newHandOver) {
     return new ElectionSettings(group, timing, lease, minimumQuorum, newHandOver);
   }
 
   /**
-   * Returns all errors of these settings, each with the setting, its value and the rule. Rules that
+   * Returns all errors in these settings, each with the setting, its value and the rule. Rules that
    * also depend on the members are checked by the builder.
    *
    * @return an unmodifiable list, empty if the settings are valid

@@ -12,16 +12,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A snapshot of a member's view of itself and the cluster. It is immutable, and does not reflect
- * later changes of the member. No component is null.
+ * A snapshot of a member's view of itself and the cluster. The snapshot is immutable, and does not reflect later changes in the member's state. No component is null.
  *
- * @param memberId the id of the member whose status this is
+ * @param memberId the id of the member that this status describes
  * @param group the name of the cluster
- * @param role the role of the member
+ * @param role the member's role
  * @param term the member's term; 0 before its first election
- * @param leader the leader that the member knows; empty if no leader is known
+ * @param leader the leader, as known to the member; empty if no leader is known
  * @param active whether the member was the active leader at the time of the snapshot
- * @param leaseRemaining the remaining time of the member's lease; zero if it holds no lease
+ * @param leaseRemaining the time remaining on the member's lease; zero if it holds no lease
  * @param leaseMargin the shortest remaining lease time at any renewal during this member's latest
  *     leadership. A further delay of this length would have ended the leadership. The margin is
  *     reset with each leadership, and is empty if the member has never renewed a lease
@@ -31,9 +30,9 @@ import java.util.Optional;
  * @param peers the member's view of each other member, ordered by id
  * @param missingVoters how many more voters must respond before a leader can be elected; 0 while a
  *     leader is known
- * @param diagnosis explains why the member has no leader, why the leader does not reach the member,
+ * @param diagnosis explains why the member has no leader, why the leader cannot reach the member,
  *     or which job a hand-over is waiting for, and what to do; empty if there is no problem. There
- *     is never a leader immediately after a start, so wait a few election timeouts before you
+ *     is never a leader immediately after startup, so wait a few election timeouts before you
  *     display the diagnosis
  * @param counters the counters since the member started
  * @param failure why the member has {@linkplain Role#FAILED failed}, and what to do; empty if it
@@ -76,9 +75,9 @@ public record ElectionStatus(
   /**
    * Creates a status with zero counters and an empty list of peers.
    *
-   * @param role the role of the member
+   * @param role the member's role
    * @param term the member's term
-   * @param leader the leader that the member knows
+   * @param leader the leader, as known to the member
    * @param tenure the member's lease
    * @param cluster the members of the cluster
    * @deprecated Use the canonical constructor, which also takes the {@link #counters()}.

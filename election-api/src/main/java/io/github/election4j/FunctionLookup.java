@@ -55,7 +55,7 @@ record FunctionLookup(Function<String, String> source) implements PropertyLookup
   }
 
   /**
-   * Collects the indexed elements of a list. While only one element has been found, the search
+   * Collects the indexed elements of a list. As long as only one element has been found, the search
    * continues beyond {@link #MAX_GAP}, because a member list that was truncated to one entry would
    * make this member the leader of a separate cluster.
    */

@@ -22,17 +22,14 @@ import java.util.stream.Stream;
 /**
  * Computes the ticks (due times) of a schedule that was created by {@link Schedule#of}. When the
  * zone's offset changes, as for daylight saving time, cron parsers skip ticks, repeat ticks or even
- * return earlier times. Near such a change, if the schedule's function depends only on the local
- * time, this class therefore calls the function with a fixed offset instead of the zone, and
- * converts the results to the zone.
+ * return earlier times. To avoid these errors, this class calls the schedule's function with a fixed offset instead of the zone when an offset change is near, and converts the results back to the zone. This applies only to functions that depend solely on the local time.
  */
 final class FunctionTicks {
-  /** The largest amount by which a change of a zone's offset has ever moved the clocks. */
+  /** The largest clock shift that a time zone's offset change has ever caused. */
   private static final Duration MAX_SHIFT = Duration.ofDays(1);
 
   /**
-   * The offset with which {@link #dependsOnLocalTime} probes a function. It is not a multiple of
-   * any usual period, so a function that computes with instants returns different local times for
+   * The offset with which {@link #dependsOnLocalTime} probes a function. The offset is not a multiple of any common period, so a function that computes with instants returns different local times for
    * this offset and for UTC.
    */
   private static final ZoneOffset ODD_OFFSET = ZoneOffset.ofTotalSeconds(433);
@@ -127,9 +124,9 @@ final class FunctionTicks {
 
   /** Returns the next tick, assuming that {@code change} is the zone's only offset change. */
   private Optional<Instant> nextAround(ZoneOffsetTransition change, Instant after) {
-    // The variable "end" is the end of the skipped or repeated local times. Applying the old offset
-    // until then delays a skipped time by the length of the gap, and selects the first occurrence
-    // of a repeated time.
+    // The variable "end" is the local time at which the gap or overlap ends. Applying the old
+    // offset up to "end" delays a skipped time by the length of the gap, and selects the first
+    // occurrence of a repeated time.
     LocalDateTime end = change.isGap() ? change.getDateTimeAfter() : change.getDateTimeBefore();
     Optional<Instant> withOldOffset =
         nextLocal(LocalDateTime.ofInstant(after, change.getOffsetBefore()))
@@ -159,7 +156,7 @@ final class FunctionTicks {
 
   /**
    * Returns whether {@code tick} has the same local time as an earlier tick because the clocks were
-   * set back, and no further tick follows within the amount by which they were set back. Used for
+   * set back, and no further tick follows within the length of that clock shift. Used for
    * functions for which {@link #dependsOnLocalTime} is false.
    */
   private boolean isRepeatedTime(ZonedDateTime tick) {

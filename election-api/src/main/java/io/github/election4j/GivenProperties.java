@@ -35,8 +35,7 @@ import java.util.stream.Stream;
 final class GivenProperties implements PropertySource {
 
   /**
-   * Names of builder settings and command-line options that are not valid as property keys. Each
-   * name is paired with the advice that its error message gives.
+   * Names of builder settings and command-line options that are not valid as property keys. Each name is paired with the advice to include in the error message.
    */
   private static final List<Map.Entry<String, String>> NO_KEYS =
       List.of(
@@ -105,8 +104,7 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * Returns a copy that collects the errors of one attempt to start. The builder can therefore be
-   * started again after the user has corrected a file.
+   * Returns a copy that collects the errors from a single start attempt, so that {@code start()} can be called on the builder again after the user has corrected a file.
    */
   GivenProperties copy() {
     GivenProperties copy = new GivenProperties(lookup);
@@ -141,8 +139,7 @@ final class GivenProperties implements PropertySource {
    * errors, each setting name is replaced by the corresponding property key. Call this method after
    * {@link #applyTo}, because a transport may have keys of its own.
    *
-   * @param hasStorage whether the builder already has a storage for the vote or configures a
-   *     replica, which makes the key {@code state} optional
+   * @param hasStorage whether the builder already has a vote store or is configured as a replica; in either case the key {@code state} is optional
    */
   List<Fault> faultsWith(List<Fault> ofBuilder, boolean hasStorage) {
     List<Fault> all = new ArrayList<>(unknownKeys());
@@ -195,7 +192,7 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * Returns the name of a key for error messages. The name is {@code members} if the user wrote the
+   * Returns the name to use for a key in error messages. The name is {@code members} if the user wrote the
    * plural, because frameworks map the environment variable {@code ELECTION_MEMBERS} to the key
    * {@code members}.
    */
@@ -241,8 +238,7 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * Returns the non-blank values of a key and of its aliases. {@code setting} is empty for a key of
-   * a custom transport.
+   * Returns the non-blank values of a key and of its aliases. {@code setting} is empty if the key belongs to a custom transport.
    */
   private List<Found> find(String key, Optional<Setting> setting) {
 

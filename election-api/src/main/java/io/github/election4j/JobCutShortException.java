@@ -5,9 +5,8 @@
 package io.github.election4j;
 
 /**
- * Thrown by {@link Election#runJobIfLeader} if the job was interrupted by the end of the
- * leadership, so that its work may be incomplete. The exception is unchecked, so an enclosing
- * transaction rolls back. Its cause is the exception that the job threw, if any.
+ * Thrown by {@link Election#runJobIfLeader} if the job was interrupted because the leadership ended, so the job's work may be incomplete. The exception is unchecked, so an enclosing
+ * transaction rolls back. If the job threw an exception, {@link #getCause()} returns that exception.
  *
  * @since 0.1
  */
@@ -18,7 +17,7 @@ public final class JobCutShortException extends ElectionException {
   /**
    * Creates an exception without a cause; {@link #initCause} can set the cause later.
    *
-   * @param message the name of the job, the term, and the reason why the job was stopped
+   * @param message the job's name, the term, and the reason why the job was stopped
    */
   public JobCutShortException(String message) {
     super(message);

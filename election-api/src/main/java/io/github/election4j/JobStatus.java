@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * The status of one {@linkplain Election#schedule scheduled job} as recorded on this member,
- * regardless of which member has run the job: see {@link Election#jobs()}. Immutable. All times
+ * regardless of which member ran the job: see {@link Election#jobs()}. Immutable. All times
  * come from the wall clock of the member that ran the job.
  *
  * @since 0.1
@@ -32,8 +32,8 @@ public interface JobStatus {
   String schedule();
 
   /**
-   * Returns when the job is due next. The time lies in the past if the job is overdue, for example
-   * while there is no leader or while the previous run continues. During this member's {@linkplain
+   * Returns when the job is next due. The time is in the past if the job is overdue, for example
+   * while there is no leader or while the previous run is still in progress. During this member's {@linkplain
    * Schedule#withInitialDelay initial delay}, the time is no earlier than the end of that delay.
    *
    * @return the time; empty if the schedule has no further due time, or if the schedule has a fixed
@@ -42,7 +42,7 @@ public interface JobStatus {
   Optional<Instant> nextTick();
 
   /**
-   * Returns the run that started last.
+   * Returns the most recently started run.
    *
    * @return the run, which may still be in progress; empty if no run is known
    */
@@ -119,14 +119,13 @@ public interface JobStatus {
    * @since 0.1
    */
   enum Outcome {
-    /** The job returned normally, and was not interrupted by the end of the leadership. */
+    /** The job returned normally, and was not interrupted by a loss of leadership or a hand-over. */
     SUCCEEDED,
     /** The job threw an exception. */
     FAILED,
     /**
      * The job was interrupted, or the leader's lease ended before the job returned. With {@link
-     * Schedule#atLeastOnceWithin}, a run that stopped early because of a hand-over has this outcome
-     * too.
+     * Schedule#atLeastOnceWithin}, this outcome also applies to a run that stopped early because of a hand-over.
      */
     INTERRUPTED,
     /**

@@ -11,7 +11,7 @@ import static java.util.Objects.requireNonNull;
  *
  * @param id the leader's member id; not null
  * @param address the leader's address; empty if it is not known yet; not null
- * @param term the term of its leadership, which is also the fencing token
+ * @param term the leader's term, which is also the fencing token
  * @since 0.1
  */
 public record Leader(String id, String address, long term) {

@@ -8,9 +8,7 @@ import java.time.Duration;
 
 /**
  * A period during which this member is the active leader. An instance is passed to the member's
- * {@linkplain Election#whileLeader tasks}, and is thread-safe. Its methods can still be called
- * after the leadership was lost and after {@link Election#close()}, but it never becomes valid
- * again.
+ * {@linkplain Election#whileLeader tasks}, and is thread-safe. The methods can still be called after the leadership has been lost and after {@link Election#close()}, but a lost leadership never becomes valid again.
  *
  * @since 0.1
  */
@@ -18,7 +16,7 @@ public interface Leadership {
 
   /**
    * Returns the term of this leadership. The term is a fencing token, because it is higher than the
-   * term of every earlier leader of this group. Send it to the systems that the leader writes to,
+   * term of every earlier leader of this group. Send the term to the systems that the leader writes to,
    * and have those systems reject any term lower than the highest term they have seen.
    *
    * <p>Persistent members continue from their stored term after a restart. {@linkplain
@@ -73,7 +71,7 @@ public interface Leadership {
    * <p>If the leader is the only voter, its lease does not expire, and the result is several
    * decades. The lease shrinks to its ordinary length when a second voter is added, and the leader
    * then waits for the length of one lease before it adds a third voter. If you use the result as a
-   * deadline, read it again in each heartbeat interval.
+   * deadline, call this method again in each heartbeat interval.
    *
    * @return the remaining time; zero if the leadership is not valid
    */

@@ -5,7 +5,7 @@
 package io.github.election4j;
 
 /**
- * The work of the active leader: see {@link Election#whileLeader}.
+ * A task that runs while this member is the active leader: see {@link Election#whileLeader}.
  *
  * @since 0.1
  */
@@ -23,10 +23,9 @@ public interface LeadershipTask {
    * <p>An interrupted task can call {@link Leadership#isHandingOver()} to find out whether it may
    * still finish its current work.
    *
-   * <p>Use {@code platformThreads()} for CPU-bound tasks. If there are as many CPU-bound tasks as
-   * processors, they can starve all virtual threads of this process, including listeners and other
+   * <p>Use {@code platformThreads()} for CPU-bound tasks. If there are as many CPU-bound tasks as processors, the tasks can starve all virtual threads in this process, including listeners and other
    * tasks. The lease does not depend on virtual threads. With a blocking transport, however,
-   * heartbeats are initially sent on virtual threads, so such tasks delay them until platform
+   * heartbeats are initially sent on virtual threads, so such tasks delay the heartbeats until platform
    * threads take over.
    *
    * @param leadership the leadership; never null

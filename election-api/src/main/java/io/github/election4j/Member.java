@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * The id, address, priority and voting right of one member of a cluster.
  *
- * @param id unique in the cluster; a member that has lost its state directory must be removed and
+ * @param id the member's id, unique in the cluster; a member that has lost its state directory must be removed and
  *     added again, and can keep its id
  * @param address the address of the member's transport, for example {@code 10.0.0.1:7400}
  * @param priority rank among candidates, higher first; 0 makes a voter a witness, which votes and
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 public record Member(String id, String address, int priority, boolean voter) {
 
-  /** The priority of a member for which none is set. */
+  /** The priority that a member has unless another priority is set. */
   public static final int DEFAULT_PRIORITY = 1;
 
   /** Creates a member; no component may be null. The builder validates the values. */
@@ -71,7 +71,7 @@ public record Member(String id, String address, int priority, boolean voter) {
    * Returns a copy of this member with the given priority.
    *
    * @param newPriority 0 for a witness
-   * @return the changed member
+   * @return the modified copy
    */
   public Member withPriority(int newPriority) {
     return new Member(id, address, newPriority, voter);
@@ -80,7 +80,7 @@ public record Member(String id, String address, int priority, boolean voter) {
   /**
    * Returns a copy of this member as an observer: a member without a vote.
    *
-   * @return the changed member
+   * @return the modified copy
    */
   public Member asObserver() {
     return new Member(id, address, priority, false);
@@ -88,11 +88,10 @@ public record Member(String id, String address, int priority, boolean voter) {
 
   /**
    * Assigns priorities to the members of one group, so that the leaders of many groups are spread
-   * over the members. The result depends only on the name of the group and on the ids, so every
+   * over the members. The result depends only on the group name and the member ids, so every
    * member computes the same priorities. The members are ordered by a hash. With hundreds of
    * groups, each member leads about the same number of groups, and the groups of a failed member
-   * are spread over all other members. With few groups the distribution is uneven, for example 6, 5
-   * and 1 of twelve groups; use {@link #rankedEvenly} for an even distribution. Also set {@link
+   * are spread over all other members. With few groups the distribution is uneven, for example, three members may lead 6, 5 and 1 of twelve groups; use {@link #rankedEvenly} for an even distribution. Also set {@link
    * ElectionBuilder#yieldAfter}, or else a member that starts after the others does not lead any
    * group.
    *
@@ -109,7 +108,7 @@ public record Member(String id, String address, int priority, boolean voter) {
    *
    * @param group the name of the group
    * @param members all members of the group, in any order; a witness keeps its priority of 0
-   * @return the same members with other priorities, the preferred leader first; unmodifiable
+   * @return the same members with new priorities, with the preferred leader first; unmodifiable
    */
   public static List<Member> rankedFor(String group, Collection<Member> members) {
     requireNonNull(group, "group");
@@ -133,14 +132,13 @@ public record Member(String id, String address, int priority, boolean voter) {
    * have the same preferred leader, so the groups of a failed member are split evenly among the
    * other members.
    *
-   * <p>The result does not depend on the order of the groups or the members. Unlike the result of
-   * {@link #rankedFor}, it depends on the whole list of groups, so a change to the list may change
+   * <p>The result does not depend on the order of the groups or the members. Unlike with {@link #rankedFor}, the priorities depend on the whole list of groups, so a change to the list may change
    * the priorities in any group. Apply new priorities to running groups with {@link
    * Election#updateMembers(List, java.time.Duration)}.
    *
    * @param groups the names of all groups
    * @param members the members of each group; witnesses and observers keep their priorities
-   * @return for each group the same members with other priorities, the preferred leader first;
+   * @return for each group the same members with new priorities, with the preferred leader first;
    *     sorted by group, and unmodifiable
    */
   public static Map<String, List<Member>> rankedEvenly(
@@ -160,8 +158,7 @@ public record Member(String id, String address, int priority, boolean voter) {
   /**
    * Appends the next preferred member to the list of each group in {@code ranked}, and then
    * recurses for the remaining candidates. Among the candidates that have not reached their share
-   * of groups yet, each group is assigned the candidate that {@link #rankedFor} ranks highest. Few
-   * groups therefore change their leader when a member or a group is added.
+   * of groups yet, each group is assigned the candidate that {@link #rankedFor} ranks highest. As a result, adding a member or a group changes the preferred leader of only a few groups.
    */
   private static void distribute(
       List<String> groups, List<Member> candidates, Map<String, List<Member>> ranked) {

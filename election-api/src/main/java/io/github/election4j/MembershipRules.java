@@ -21,8 +21,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Validates lists of members. The same rules hold for initial members, for a change at run time,
- * and for a recovery. The checks depend only on the members, and never block.
+ * Validates lists of members. The same rules apply to the initial members, to membership changes at run time, and to recovery. The checks depend only on the members, and never block.
  *
  * <p>No argument may be null; a null argument causes a {@link NullPointerException} with the name
  * of the parameter.
@@ -50,7 +49,7 @@ public final class MembershipRules {
   }
 
   /**
-   * Returns all errors in a list of members, including those in their addresses.
+   * Returns all errors in a list of members, including errors in the members' addresses.
    *
    * @param members all members of a cluster, in any order
    * @param minimumQuorum the smallest number of voters that may elect a leader
@@ -70,7 +69,7 @@ public final class MembershipRules {
     return rules.faults.all();
   }
 
-  /** Returns all errors of a single member. */
+  /** Validates a single member, and returns all errors. */
   static List<Fault> faults(Member member, Function<String, Optional<String>> addressFault) {
     MembershipRules rules = new MembershipRules(addressFault);
     rules.checkMember(member);

@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An engine or transport of this library that was not found. Builds the installation advice for the
- * error message.
+ * Describes one of this library's own engines or transports, and builds the installation advice that an error message gives when that provider is not found.
  */
 record MissingProvider(String artifact, String module, String type) {
 
@@ -57,7 +56,7 @@ record MissingProvider(String artifact, String module, String type) {
   }
 
   /**
-   * Returns whether a provider of this library is in a different module layer from the API. Such a
+   * Returns whether one of this library's own providers is in a different module layer from the API. Such a
    * provider cannot work, because the API exports its internal packages only within its own layer.
    */
   static boolean isInOtherLayer(Class<?> provider) {
@@ -89,7 +88,7 @@ record MissingProvider(String artifact, String module, String type) {
             .formatted(artifact, module, module);
   }
 
-  /** Returns whether a class loader that is searched for services can load the provider. */
+  /** Returns whether the provider's class can be loaded by any class loader that is searched for services. */
   private boolean isLoadable() {
     return Stream.of(
             Optional.ofNullable(Thread.currentThread().getContextClassLoader()),

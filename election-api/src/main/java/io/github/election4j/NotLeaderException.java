@@ -9,7 +9,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.Optional;
 
 /**
- * Thrown if an operation that only the leader can perform is called on another member. Call the
+ * Thrown if an operation that only the leader can perform is called on a member that is not the leader. Call the
  * operation on the member that {@link #leader()} returns.
  *
  * @since 0.1
@@ -24,7 +24,7 @@ public final class NotLeaderException extends ElectionException {
    * Creates an exception that identifies the current leader, if one is known.
    *
    * @param message the detail message, which mentions the leader if it is known; not null
-   * @param leader the leader that this member knows; not null
+   * @param leader the leader, as known to this member; not null
    */
   public NotLeaderException(String message, Optional<Leader> leader) {
     super(message);
@@ -34,7 +34,7 @@ public final class NotLeaderException extends ElectionException {
   /**
    * Returns the leader, if it is known.
    *
-   * @return the leader that this member knows; empty if no leader is known, and after
+   * @return the leader, as known to this member; empty if no leader is known, and after
    *     deserialization
    */
   public Optional<Leader> leader() {

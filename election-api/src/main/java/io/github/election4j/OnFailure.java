@@ -9,10 +9,10 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 
 /**
- * The policy for a task that fails: see {@link Election#whileLeader(LeadershipTask, OnFailure)}.
+ * A task's failure policy: see {@link Election#whileLeader(LeadershipTask, OnFailure)}.
  * Immutable.
  *
- * <p>Both policies use exponential backoff. The delay begins at {@link #first()}, and doubles with
+ * <p>Both the retry policy and the resign policy use exponential backoff. The delay begins at {@link #first()}, and doubles with
  * each failure up to {@link #max()}. After a run that has lasted for {@code max()}, the delay is
  * reset to {@code first()}.
  *
@@ -77,7 +77,7 @@ public final class OnFailure {
    * Returns a policy under which the member hands over, and is not {@linkplain
    * Election#isEligible() eligible} during the delay. This policy suits failures that affect a
    * single machine, such as a lost mount. If the task fails on all members, there is no leader
-   * until the first delay has passed.
+   * until one member's delay has passed.
    *
    * @param first the delay after the first failure
    * @param max the longest delay
@@ -101,7 +101,7 @@ public final class OnFailure {
   /**
    * Returns the delay after the first failure.
    *
-   * @return a positive time
+   * @return a positive duration
    */
   public Duration first() {
     return first;

@@ -23,13 +23,12 @@ interface PropertyLookup {
 
   /**
    * Returns the keys that are spellings of {@code name}, with their values. If {@code isList} is
-   * true, indexed keys such as {@code name[0]} are always searched too.
+   * true, the search always includes indexed keys such as {@code name[0]}.
    */
   List<Found> find(String name, boolean isList);
 
   /**
-   * Returns the keys that no call of {@link #find} has matched, each mapped to the key without the
-   * prefix.
+   * Returns the keys that have not been matched by any call to {@link #find}. The result maps each full key to the same key without its prefix.
    */
   Map<String, String> unreadKeys();
 }

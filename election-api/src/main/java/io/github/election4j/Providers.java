@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 final class Providers {
 
-  /** The search of a {@code ServiceLoader} stops after this many failures. */
+  /** The number of failures after which iteration over a {@code ServiceLoader} stops. */
   private static final int MAX_FAILURES = 100;
 
   private final Map<Class<?>, Found<?>> found = new HashMap<>();
@@ -84,8 +84,7 @@ final class Providers {
   }
 
   /**
-   * Returns all monitoring plug-ins. A plug-in that could not be created is represented by a
-   * provider that throws the error when the engine calls it. The engine logs the error and
+   * Returns all monitoring plug-ins. A plug-in that could not be created is represented by a placeholder provider, which throws the error when called. The engine logs the error and
    * continues.
    */
   List<ElectionObserverProvider> observers() {
@@ -96,9 +95,7 @@ final class Providers {
   }
 
   /**
-   * Returns the error that the transport finds in an address, if any. A transport may be
-   * third-party code, so an exception from the transport is returned as an error too, and the
-   * validation continues.
+   * Validates an address with the transport, and returns the error, if any. A transport may be third-party code, so if it throws, the exception is also returned as an error, and validation continues.
    */
   Optional<String> addressFault(TransportProvider transport, String address) {
     return addressFaults.computeIfAbsent(
@@ -237,8 +234,7 @@ final class Providers {
   }
 
   /**
-   * The usable and the broken providers of one service. {@code toString()} lists them for an error
-   * message.
+   * The usable and the broken providers of one service. {@code toString()} lists the providers for use in an error message.
    */
   private record Found<S>(List<Candidate<S>> usable, List<String> broken) {
 

@@ -15,7 +15,7 @@ public interface Registration extends AutoCloseable {
   /**
    * Ends the registration. Returns immediately, even if the registered code is still running.
    * Idempotent; never throws. May be called from any thread, from the registered code itself, and
-   * after the election was closed.
+   * after the {@code Election} has been closed.
    */
   @Override
   void close();

@@ -22,18 +22,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Holds the replica settings of a builder, validates them, and finds the replica's address. */
+/** Holds and validates a builder's replica settings, and finds the replica's address. */
 final class ReplicaChoice {
 
   /**
-   * The maximum length of a zone name. It equals the maximum length of a DNS name, so that the name
+   * The maximum length of a zone name. The limit equals the maximum length of a DNS name, so that the name
    * of any node can be used as a zone.
    */
   private static final int MAX_ZONE_LENGTH = 253;
 
   /**
-   * The last warning that was logged. The groups of one process have the same settings, and would
-   * otherwise each log the same warning.
+   * The last warning that was logged. Used to suppress duplicates, because the groups in one process have the same settings and would each log the same warning.
    */
   private static final AtomicReference<String> LAST_WARNING = new AtomicReference<>("");
 
@@ -240,7 +239,7 @@ final class ReplicaChoice {
 
   /**
    * Returns the member at the configured address. A fixed list must contain that address; otherwise
-   * the result is empty. Other kinds of list are not checked, because they might not include this
+   * the result is empty. Other kinds of replica list are not checked, because they might not include this
    * process yet.
    */
   private List<Member> given(ReplicaList list, String own) {

@@ -25,7 +25,7 @@ public enum Role {
    */
   LEADER,
   /**
-   * The member follows the leader but has no vote. It is configured as an observer, has not been
+   * The member follows the leader but has no vote. The member is either configured as an observer, has not been
    * added to the cluster, or was removed from the cluster.
    */
   OBSERVER,

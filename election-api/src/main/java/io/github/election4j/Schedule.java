@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Specifies when a {@linkplain Election#schedule scheduled job} runs: either at wall-clock times,
- * which are called <em>ticks</em>, or with a fixed delay between its runs. Immutable. A null
+ * which are called <em>ticks</em>, or with a fixed delay between runs. Immutable. A null
  * argument is rejected immediately; all other errors are reported when the job is registered, with
  * the job's name.
  *
@@ -106,20 +106,17 @@ public final class Schedule {
    * Returns a schedule whose ticks are computed by a function. Spring's {@code CronExpression} is
    * such a function: {@code Schedule.of(CronExpression.parse("0 0 2 * * MON-FRI")::next, zone)}.
    *
-   * <p>When daylight saving time changes, a tick at a time of day runs once, as with {@link
+   * <p>At a daylight saving transition, a tick at a fixed time of day runs once, as with {@link
    * #daily}. A schedule with a tick in every hour of that day continues through both occurrences of
    * a repeated hour. To find these ticks, the function is also called with fixed offsets instead of
    * the zone. <b>The function must therefore compute in the zone of its argument.</b> A parser that
    * keeps its own time zone can lose the tick in the hour that daylight saving time skips; with
    * Quartz, call {@code setTimeZone} with the argument's zone in each call.
    *
-   * <p>The function may add a duration to its argument, as {@code after.plusDays(3)} does. Such
-   * ticks have no fixed times: they depend on when a leader first scheduled the job, and they shift
-   * after missed ticks. For fixed times, use {@link #every}. A schedule whose last tick has passed
+   * <p>The function may add a duration to its argument, as {@code after.plusDays(3)} does. The resulting ticks are not at fixed times: they depend on when a leader first scheduled the job, and they shift whenever ticks are missed. For fixed times, use {@link #every}. A schedule whose last tick has passed
    * is accepted and a message is logged, but a schedule that has had no tick since 1970 is refused.
    *
-   * @param next returns the first tick after its argument, or null if there is none. It must return
-   *     quickly, and give the same result for the same argument on all members
+   * @param next returns the first tick after its argument, or null if there is none. The function must return quickly, and give the same result for the same argument on all members
    * @param zone the time zone of the function's argument
    * @return the schedule
    */
@@ -166,7 +163,7 @@ public final class Schedule {
    * runs late.
    *
    * @param time 0 to 100 years; by default 0
-   * @return the changed schedule
+   * @return the modified copy
    */
   public Schedule withInitialDelay(Duration time) {
     return new Schedule(description, ticks, delay, requireNonNull(time, "time"), repeatWindow);
@@ -174,25 +171,21 @@ public final class Schedule {
 
   /**
    * Returns a copy of this schedule whose unfinished runs are repeated. A leader runs the latest
-   * tick again if that tick lies within the given time, and no member has a record that its run has
-   * finished. The repeated run has the same {@link ScheduledRun#scheduledTime()}.
+   * tick again if that tick is no older than {@code time}, and no member has a record of a finished run for that tick. The repeated run has the same {@link ScheduledRun#scheduledTime()}.
    *
    * <p>A run that returns or throws has finished, so <b>a run that throws an exception is not
-   * retried.</b> A run has not finished if it was killed or interrupted, if {@link
-   * ScheduledRun#isHandingOver()} has returned true to it, if it has thrown during a hand-over, or
-   * if no thread could be started for it.
+   * retried.</b> A run counts as unfinished if it was killed or interrupted, if it called {@link ScheduledRun#isHandingOver()} and the result was true, if it threw an exception during a hand-over, or if its thread could not be started.
    *
    * <p>The job must tolerate a second run of a tick. Without a state directory, the records are
-   * lost when all members restart, so the leader then repeats even a tick that has finished. For
-   * the same reason, the first deployment of the job runs its latest tick, if that tick lies within
-   * the given time. If the leader crashes during three runs of a tick, the tick is abandoned with a
+   * lost when all members restart, so the leader repeats the latest tick after such a restart even if its run had finished. For
+   * the same reason, a newly deployed job runs its latest tick, if that tick is no older than {@code time}. If the leader crashes during three runs of a tick, the tick is abandoned with a
    * warning, because the job may be the cause of the crashes.
    *
-   * <p>A schedule with a fixed delay cannot have this option, because such a job already runs at
+   * <p>This option cannot be used with a fixed delay, because such a job already runs at
    * the start of each leadership.
    *
-   * @param time how long after a tick its run may be repeated; more than 0, and at most 100 years
-   * @return the changed schedule
+   * @param time how long after a tick the tick's run may be repeated; more than 0, and at most 100 years
+   * @return the modified copy
    */
   public Schedule atLeastOnceWithin(Duration time) {
     return new Schedule(
@@ -202,7 +195,7 @@ public final class Schedule {
   /**
    * Returns the value of {@link #atLeastOnceWithin}.
    *
-   * @return how long after a tick its run may be repeated; empty if no run is repeated
+   * @return how long after a tick the tick's run may be repeated; empty if no run is repeated
    */
   public Optional<Duration> repeatWindow() {
     return repeatWindow;
@@ -253,7 +246,7 @@ public final class Schedule {
   /**
    * Returns the value of {@link #withInitialDelay}.
    *
-   * @return the time after the job's registration in which no run starts
+   * @return how long the job must have been registered before a run can start
    */
   public Duration initialDelay() {
     return initialDelay;

@@ -13,7 +13,7 @@ package io.github.election4j;
 public interface ScheduledJob {
 
   /**
-   * Does the work once. Each run has its own thread, which is a virtual thread unless {@link
+   * Performs one run of the job. Each run has its own thread, which is a virtual thread unless {@link
    * ElectionBuilder#platformThreads()} is set. Begin and commit a transaction inside this method,
    * because a hand-over does not wait for work on other threads.
    *

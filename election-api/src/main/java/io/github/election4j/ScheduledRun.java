@@ -25,7 +25,7 @@ public interface ScheduledRun {
    * all members, even if the run is late, so it can serve as an idempotency key. If several ticks
    * were missed, the result is the latest missed tick.
    *
-   * @return the tick, or for a schedule with a fixed delay the start of the run
+   * @return the tick, or the run's start time if the schedule has a fixed delay
    */
   Instant scheduledTime();
 
@@ -42,7 +42,7 @@ public interface ScheduledRun {
    * it can.
    *
    * <p>With {@link Schedule#atLeastOnceWithin}, once this method has returned true, the run counts
-   * as interrupted regardless of how it ends, and the next leader repeats its tick. Without that
+   * as interrupted regardless of how it ends, and the next leader repeats the run's tick. Without that
    * option, a run that returns early counts as a success, and the remaining work waits for the next
    * tick.
    *

@@ -15,7 +15,7 @@ import java.util.List;
 final class SettingsRules {
 
   /**
-   * The maximum close timeout. It is one and a half times the maximum task grace period, so that a
+   * The maximum close timeout. The value is one and a half times the maximum task grace period, so that a
    * valid close timeout exists for every valid grace period.
    */
   private static final Duration MAX_CLOSE_TIMEOUT = Duration.ofMinutes(90);
@@ -82,7 +82,7 @@ final class SettingsRules {
   private void checkLease() {
     ElectionSettings.Lease lease = settings.lease();
     double drift = lease.maxClockDrift();
-    // Written as a positive condition, so that NaN is rejected too.
+    // Written as a positive condition, so that NaN is also rejected.
     boolean driftFine = drift >= 0 && drift < 0.5;
     if (!driftFine) {
       faults.add(

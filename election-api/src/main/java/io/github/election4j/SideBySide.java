@@ -38,12 +38,12 @@ final class SideBySide {
     if (checked.size() == 1) {
       return List.of(checked.get(0).get());
     }
-    // Use virtual threads, because this many platform threads would take CPU time away from members
+    // Use virtual threads, because AT_ONCE platform threads would take CPU time away from members
     // that are already leaders.
     ExecutorService threads =
         Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("election-start").factory());
-    // Replicas that choose their own address start sequentially. In parallel, the replicas of this
-    // process could bind several different addresses of the same list.
+    // Replicas that choose their own address start sequentially. If they started in parallel, the
+    // replicas in this process could bind different addresses from the same list.
     Executor starter =
         builders.stream().anyMatch(ElectionBuilder::choosesAddress) ? Runnable::run : threads;
     List<CompletableFuture<Election>> starts =
@@ -70,7 +70,7 @@ final class SideBySide {
   }
 
   /**
-   * Throws if the members would exceed the limit on open elections. The members are counted per
+   * Throws if the members would exceed the limit on open {@code Election} instances. The members are counted per
    * engine class, not per engine instance, because the limit applies to the whole process.
    */
   private static void requireRoom(Collection<ElectionBuilder> builders, Providers providers) {

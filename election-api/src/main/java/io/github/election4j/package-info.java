@@ -35,12 +35,11 @@
  *   <li>{@link Election#runJobIfLeader runJobIfLeader(name, job)} runs a job now if this member
  *       leads. A hand-over waits for the job, for at most the task grace period.
  *   <li>{@link Election#isLeader isLeader()} returns whether this member leads at this moment.
- *   <li>{@link Election#health health()} returns the result for liveness and readiness probes.
+ *   <li>{@link Election#health health()} returns this member's liveness and readiness, for probes.
  *   <li>{@link Election#close close()} hands over the leadership and stops this member.
  * </ul>
  *
- * <p>{@link ElectionBuilder} configures a member. A task uses its {@link Leadership} to check
- * whether it may continue, and to get its fencing token.
+ * <p>{@link ElectionBuilder} configures a member. A task uses its {@link Leadership} argument to check whether it may continue, and to get the fencing token.
  *
  * <h2>Terminology</h2>
  *
@@ -55,7 +54,7 @@
  *   <dt>Quorum
  *   <dd>More than half of the voters. A leader needs a quorum to be elected and to keep leading.
  *   <dt>Term
- *   <dd>A number that increases with each election. It serves as a fencing token: a database or
+ *   <dd>A number that increases with each election. The term serves as a fencing token: a database or
  *       other resource can reject requests with an older term.
  *   <dt>Lease
  *   <dd>The period for which a quorum has committed not to help any other member become active.
@@ -63,7 +62,7 @@
  *       lease.
  *   <dt>Hand-over
  *   <dd>An orderly change of leader: the leader stops its tasks, releases its lease and chooses a
- *       successor. It waits for the tasks to end for at most the <em>task grace period</em>.
+ *       successor. The leader waits up to the <em>task grace period</em> for the tasks to end.
  *   <dt>Configuration
  *   <dd>The list of members that the group has agreed on.
  * </dl>
@@ -81,17 +80,15 @@
  *
  * <p><b>Spelling.</b> Case, hyphens, dots and underscores are ignored in keys and in the prefix,
  * and the name of a builder method is also accepted as a key. It is an error if two spellings of
- * the same key have different values. Words such as {@code WIDE} may have any case, and switches
- * are {@code true} or {@code false}. The environment variables that Kubernetes sets for a service,
+ * the same key have different values. Words such as {@code WIDE} are case-insensitive, and boolean settings are {@code true} or {@code false}. The environment variables that Kubernetes sets for a service,
  * such as {@code ELECTION_PORT}, are skipped.
  *
  * <p><b>Lists.</b> Write {@code member}, {@code replicas} and {@code tls-pin} as one value, as a
- * YAML list, or with the indexed keys {@code member[0]}, {@code member[1]} and so on. In one value,
- * commas, spaces or line breaks separate the entries, and a list with several entries may end with
+ * YAML list, or with the indexed keys {@code member[0]}, {@code member[1]} and so on. Within a single value, commas, spaces or line breaks separate the entries, and a list with several entries may end with
  * a comma. Quotes or square brackets may enclose the list, and quotes may enclose each entry.
  * Semicolons, empty entries and unpaired quotes are refused.
  *
- * <p>A list that looks truncated is refused too, because a member whose list contains only that
+ * <p>A list that looks truncated is also refused, because a member whose list contains only that
  * member would form a cluster of its own. A list looks truncated if a comma follows its only entry,
  * if its indexes have a gap, or if it is given both as one value and by indexed keys, with
  * different entries. {@link java.util.Properties} keeps only the last value of a repeated key, and
@@ -99,6 +96,6 @@
  * continue a list on the next line, end the line with a backslash.
  *
  * <p><b>Comments and paths.</b> A comment after a value is refused. A path that contains a
- * semicolon or a placeholder such as {@code %i} is refused too, unless that path already exists.
+ * semicolon or a placeholder such as {@code %i} is also refused, unless that path already exists.
  */
 package io.github.election4j;
