@@ -47,8 +47,7 @@ import java.util.stream.Stream;
 
 /**
  * Queries the members of a group and sends them admin commands. A member's {@code --allow-admin}
- * option determines whether the member accepts those commands. Clients that are derived from one
- * another share their connections, so only the original client needs to be closed.
+ * option determines whether the member accepts those commands. Copies of a client share the original client's connections, so only the original needs to be closed.
  */
 record Client(
     List<Member> members,
@@ -70,9 +69,7 @@ record Client(
   private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * During the search for the leader, the timeout of each request is the client's timeout divided
-   * by this number, if the result exceeds {@link #SEARCH_TIMEOUT}. Increasing {@code --timeout}
-   * therefore also gives the search more time.
+   * While searching for the leader, each request waits for {@code 1/SEARCH_SHARE} of the client's timeout if that is longer than {@link #SEARCH_TIMEOUT}. As a result, increasing {@code --timeout} also allows more time to find the leader.
    */
   private static final int SEARCH_SHARE = 8;
 
@@ -109,9 +106,7 @@ record Client(
   static Client of(List<Member> members, Arguments arguments, int defaultSeconds, int tlsSeconds)
       throws UsageException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
-    // A program that "election run" starts inherits ELECTION_GROUP, but may query the members of
-    // other clusters. If the group comes from that variable and the members come from the command
-    // line, the client therefore falls back to the group "default".
+    // A program that "election run" starts inherits ELECTION_GROUP, but may query other clusters. So if the group comes from that variable and the members come from the command line, the client retries with the group "default" when a member rejects the inherited group.
     boolean guessed =
         arguments.source("group").name().equals("ELECTION_GROUP")
             && arguments
@@ -137,15 +132,14 @@ record Client(
   }
 
   /**
-   * Returns the members to query now. For replicas, this method blocks while it looks up the
-   * replica list again.
+   * Returns the members to query. For replicas, each call performs a new, blocking lookup of the replica list.
    */
   List<Member> listed() {
     return replicas.map(Replicas::lookUp).orElse(members);
   }
 
   /**
-   * Explains why a member did not reply. The advice refers to {@code --replicas} or {@code
+   * Explains why a member did not reply. The suggested remedy refers to {@code --replicas} or {@code
    * --member}, whichever was used.
    */
   NoAnswer explain(IOException failure) {
@@ -211,7 +205,7 @@ record Client(
   }
 
   /**
-   * Returns a copy of this client with the shorter timeout for finding the leader, so that
+   * Returns a copy of this client with a shorter timeout for use while finding the leader, so that
    * unreachable members do not delay the search for long.
    */
   Client withSearchTimeout() {
@@ -285,8 +279,7 @@ record Client(
   record NoAnswer(String reason, Optional<String> remedy, boolean refusal) {
 
     /**
-     * The maximum number of nested causes to examine. The limit is needed because the causes of an
-     * exception may form a cycle.
+     * The maximum number of nested causes to examine. The limit is needed because an exception's cause chain may contain a cycle.
      */
     private static final int MAX_CAUSES = 8;
 

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * Combines the replies of all members to determine the leader, and how many voters confirm that
  * leader.
  *
- * @param podNames the names of the pods, keyed by replica id
+ * @param podNames the pod names, keyed by replica id
  */
 record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
 
@@ -53,8 +53,7 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
     MemberAnswer send(Member member, Client client) throws InterruptedException;
 
     /**
-     * Returns a query that remembers unreachable members, so that a command for many groups waits
-     * only once for each such member. A refused request is not remembered, because the refusal may
+     * Returns a query that remembers unreachable members, so that a command that covers many groups waits for each unreachable member only once. A refused request is not remembered, because the refusal may
      * apply to a single group.
      */
     default Query skippingUnreachable() {
@@ -73,8 +72,7 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Queries all members in parallel. If {@code peers} is true, also requests each member's report
-   * on the other members. Blocks until each member has replied or timed out.
+   * Queries all members in parallel. If {@code peers} is true, each member is also asked for its peer report ({@link PeersReply}). Blocks until each member has replied or timed out.
    */
   static ClusterReport query(Client client, boolean peers) throws InterruptedException {
     return query(client, peers ? MemberAnswer::queryWithPeers : MemberAnswer::query);
@@ -90,21 +88,19 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Queries the client's members and all further members that their replies list. Also requests
-   * each member's report on the other members.
+   * Queries the client's members and any additional members discovered in the replies. Each member is also asked for its peer report ({@link PeersReply}).
    */
   static ClusterReport survey(Client client) throws InterruptedException {
     return survey(client, (member, to) -> MemberAnswer.queryWithPeers(member, to).timedAgain(to));
   }
 
   /**
-   * Applies {@code query} to the client's members and to all further members that their replies
-   * list.
+   * Applies {@code query} to the client's members and to any additional members discovered in the replies.
    */
   static ClusterReport survey(Client client, Query query) throws InterruptedException {
     Map<String, MemberAnswer> answers = new LinkedHashMap<>();
     List<Member> next = client.members();
-    // Newly found members may list further members. MAX_ROUNDS ends the loop even if the cluster
+    // Replies from newly discovered members may reveal more members. MAX_ROUNDS ends the loop even if the cluster
     // keeps growing.
     for (int round = 0; round < MAX_ROUNDS && !next.isEmpty(); round++) {
       Map<String, Member> found = new LinkedHashMap<>();
@@ -138,8 +134,7 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Returns the leader that a majority of the voters confirms. If there are several, returns the
-   * leader with the highest term.
+   * Returns the leader that is confirmed by a majority of the voters. If several leaders are confirmed, returns the leader with the highest term.
    */
   Optional<Claim> leader() {
     return claims().stream()
@@ -159,7 +154,7 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Returns the ids of the members that confirm {@code claimant} as the leader of its term. Voters
+   * Returns the ids of the members that recognize {@code claimant} as the leader in the claimed term. Voters
    * whose votes the claimant ignores are excluded.
    */
   private Set<String> agreeing(MemberAnswer claimant, StatusReply claim) {
@@ -176,7 +171,7 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Returns whether every member has rejected the group or the certificate, in which case retrying
+   * Returns whether every member has rejected the client's group name or certificate, in which case retrying
    * cannot help.
    */
   boolean isRefusedByAll() {
@@ -185,9 +180,7 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Returns the member to which admin commands are sent. This is a member that reports itself as
-   * the leader or, if there is none, the leader that other members report. If there are several
-   * candidates, the reply with the highest term is used.
+   * Returns the member to which admin commands are sent. A member that reports itself as the leader is preferred. Otherwise the leader reported by other members is returned. If the replies disagree, the reply with the highest term is used.
    */
   Optional<Member> namedLeader() {
     List<Member> queried = answers.stream().map(MemberAnswer::member).toList();
@@ -201,7 +194,7 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Returns {@code members} plus any further members of the configuration. For a member that is in
+   * Returns {@code members} plus any other members in {@code configuration}. For a member that is in
    * both lists, the address in {@code members} is used, because that address is reachable from this
    * machine.
    */
@@ -284,15 +277,13 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
       "LEASE",
       "TRIP"
     };
-    // Omit the ID column for replicas, because the id of a replica repeats its address.
+    // Omit the ID column for replicas, because a replica's id would duplicate the ADDRESS column.
     int first = isOfReplicas() && podNames.isEmpty() ? 1 : 0;
     Stream.concat(Stream.<Object[]>of(heading), answers.stream().map(this::cells))
         .forEach(cells -> table.row(Arrays.copyOfRange(cells, first, cells.length)));
     List<String> remarks = new ArrayList<>();
     remedies().forEach((remedy, ids) -> remarks.add(ids + ": " + remedy));
-    // If there is a leader, print only the problems that the leader reports, and the diagnosis of
-    // any member that has one. Otherwise print the problems of every member, because they explain
-    // why there is no leader.
+    // If there is a leader, print only the problems that the leader reports, plus any member's self-diagnosis. Otherwise print the problems that every member reports, to explain why there is no leader.
     Optional<String> leader = leader().map(claim -> claim.claim().sender().id());
     for (MemberAnswer answer : answers) {
       if (leader.map(answer.member().id()::equals).orElse(true)

@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The connections of one command. Each member has one connection, which all groups share.
+ * The connections that one invocation of the command opens to the members. There is one connection per member, shared by all groups.
  * Thread-safe.
  */
 final class Connections {
@@ -31,8 +31,7 @@ final class Connections {
   private final Map<Member, OperatorConnection> open = new ConcurrentHashMap<>();
 
   /**
-   * Creates the connections. If a {@code custom} transport is given, it is used instead of sockets,
-   * and manages its own connections.
+   * Creates an empty connection pool. If a {@code custom} transport is given, that transport is used instead of sockets and manages its own connections.
    */
   Connections(Optional<ByteTransport> custom, Optional<SocketTls> tls) {
     this.custom = custom;
@@ -57,7 +56,7 @@ final class Connections {
   }
 
   /**
-   * Closes the connections to all members except the given members. The set of replicas changes
+   * Closes all connections except those to the given members. The set of replicas changes
    * over time, so a long {@code status --watch} would otherwise accumulate connections. Must not be
    * called during a request.
    */

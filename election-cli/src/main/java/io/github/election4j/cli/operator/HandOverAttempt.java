@@ -18,7 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One execution of {@code resign} or {@code transfer}. It finds the leader, sends the admin
+ * Executes one {@code resign} or {@code transfer} command: finds the leader, sends the admin
  * command, and waits for the next leader, all within the client's timeout.
  */
 final class HandOverAttempt {
@@ -74,8 +74,7 @@ final class HandOverAttempt {
   }
 
   /**
-   * Polls until the next leader is active. Polling is needed because the former leader waits for a
-   * successor only until its close timeout expires, and an election may take longer.
+   * Polls until the next leader is active. Polling is needed because an election may take longer than the former leader's close timeout, after which the former leader stops waiting for a successor.
    */
   private Answer awaitNext(StatusReply former, Answer unfinished) throws InterruptedException {
     Client all =

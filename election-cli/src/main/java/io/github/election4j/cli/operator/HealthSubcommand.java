@@ -82,8 +82,7 @@ public final class HealthSubcommand extends Subcommand {
   private record Verdict(boolean healthy, String text) {}
 
   /**
-   * The conditions that a probe checks in addition to liveness: that the member knows a leader,
-   * that its vote is counted in elections, or both. If {@code orStalled} is true, the probe also
+   * The conditions that a probe checks in addition to liveness: that the member has a known leader, that the member's vote is counted in elections, or both. If {@code orStalled} is true, the probe also
    * succeeds for a stalled replica, which will not become ready by waiting.
    */
   private record Requirement(boolean leader, boolean vote, boolean orStalled) {
@@ -175,8 +174,7 @@ public final class HealthSubcommand extends Subcommand {
   }
 
   /**
-   * Requests the member's diagnosis within the remaining time. A member returns its diagnosis only
-   * to callers that are allowed to send it admin commands.
+   * Requests the member's diagnosis within the remaining time. The diagnosis describes a problem, such as why the member has no leader, and is available only to callers that are allowed to send admin commands.
    */
   private static Optional<String> diagnose(MemberAnswer answer, Client client, long startNanos)
       throws InterruptedException {
@@ -198,7 +196,7 @@ public final class HealthSubcommand extends Subcommand {
   }
 
   /**
-   * Returns the reason why the member's vote may not be counted, if any. Being a voter in the
+   * Returns the reason, if any, why the member's vote might not be counted. Being a voter in the
    * initial configuration is not sufficient, because every member starts with that configuration,
    * even a member that has lost its disk.
    */

@@ -41,8 +41,7 @@ final class ManyGroups {
   private static final String NOT_TRIED = "not-tried";
 
   /**
-   * After this many consecutive timeouts, the remaining groups are skipped. The timeouts then
-   * probably have a common cause, such as a new member that is not running.
+   * After this many consecutive timeouts, the remaining groups are skipped. That many timeouts probably have a common cause, such as a new member that is not running.
    */
   private static final int MAX_TIMEOUTS = 6;
 
@@ -57,7 +56,7 @@ final class ManyGroups {
   private final AtomicInteger timeouts = new AtomicInteger();
   private final AtomicInteger done = new AtomicInteger();
 
-  /** Queries the members of each group, and blocks until the queries have finished. */
+  /** Fetches each group's member list, and blocks until all queries have finished. */
   ManyGroups(Client given, List<String> groups, boolean json, Terminal terminal)
       throws InterruptedException {
     this.client = withoutUnreachable(given.to(groups.getFirst()));
@@ -68,7 +67,7 @@ final class ManyGroups {
   }
 
   /**
-   * Returns a client that omits the unreachable members, because each of them would otherwise cause
+   * Returns a client that omits the unreachable members, because each unreachable member would otherwise cause
    * a timeout in every group.
    */
   private static Client withoutUnreachable(Client client) throws InterruptedException {
@@ -233,7 +232,7 @@ final class ManyGroups {
 
   /**
    * Prints the failures, combining the groups that have the same outcome and the same leader into
-   * one message. Each message shows the details of its first group.
+   * one message. Each message shows the error details for only the first of those groups.
    */
   private void printFailures(Map<String, Answer> failed) {
     Map<List<Object>, List<Map.Entry<String, Answer>>> alike = new LinkedHashMap<>();

@@ -31,8 +31,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * The result of querying one member: its status and optionally its report on the other members, or
- * the reason why the query failed.
+ * The result of querying one member. A successful result contains the member's status and optionally its peer report, which describes the member's view of the other members. A failed result contains the reason for the failure.
  */
 record MemberAnswer(
     Member member,
@@ -83,7 +82,7 @@ record MemberAnswer(
   }
 
   /**
-   * Measures further round trips and keeps the shortest time, because the first round trip includes
+   * Repeats the status request and keeps the shortest round-trip time, because the first round trip includes
    * connecting, the TLS handshake and class loading. Blocks during the requests.
    */
   MemberAnswer timedAgain(Client client) throws InterruptedException {
@@ -109,8 +108,7 @@ record MemberAnswer(
   }
 
   /**
-   * Adds the member's report on the other members, if the member accepts this client's admin
-   * commands. Blocks during the request.
+   * Requests the member's peer report, and returns a copy of this result that includes the report. The report is available only if the member accepts this client's admin commands. Blocks during the request.
    */
   MemberAnswer withPeers(Client client) throws InterruptedException {
     try {
@@ -147,9 +145,7 @@ record MemberAnswer(
   }
 
   /**
-   * Returns whether this member reports that it has had contact with the member {@code id} and has
-   * no problem with that member. Also true if {@code id} is this member's own id. Always false if
-   * the client has not received this member's report.
+   * Returns whether this member's peer report shows that the peer {@code id} has been reached and has no problems. A member's own id counts as reached. Always returns false if the peer report was not received.
    */
   boolean hasHeardFrom(String id) {
     return (peers.isPresent() && member.id().equals(id))
@@ -159,8 +155,7 @@ record MemberAnswer(
   }
 
   /**
-   * Returns the problem that this member reports about the member {@code id}. Empty if there is no
-   * problem, or if this client has not received the report.
+   * Returns the problem that this member reports for the peer {@code id}. Returns empty if there is no problem, or if the peer report was not received.
    */
   Optional<String> troubleWith(String id) {
     return reports().stream()
@@ -170,8 +165,7 @@ record MemberAnswer(
   }
 
   /**
-   * Returns whether a voter runs with a state directory other than its original directory. Such a
-   * voter reports its role as observer.
+   * Returns whether the member is configured as a voter but cannot vote because its state directory has been replaced. Such a member reports its role as observer.
    */
   boolean hasLostVote() {
     return status
@@ -236,24 +230,21 @@ record MemberAnswer(
   }
 
   /**
-   * Returns whether the member's eligibility is unknown because its report is missing. An active
-   * leader needs no report, because it is always eligible.
+   * Returns whether the member's eligibility is unknown because the peer report, which contains the eligibility, was not received. Always false for an active leader, which is known to be eligible.
    */
   boolean hidesEligibility() {
     return peers.isEmpty() && status.filter(reply -> !reply.active()).isPresent();
   }
 
   /**
-   * Returns whether the member is known to be eligible. Also true for a member of preview 1 or 2,
-   * because those releases do not report eligibility.
+   * Returns whether the member is known to be eligible. Members that run preview release 1 or 2 are treated as eligible, because those releases do not report eligibility.
    */
   boolean isEligible() {
     return status.isPresent() && !hidesEligibility() && !isIneligible();
   }
 
   /**
-   * Returns the reasons why the member is not eligible. The list is also empty if this client has
-   * not received the member's report.
+   * Returns the reasons why the member is not eligible. The list is empty if the member is eligible, or if its peer report was not received.
    */
   private List<String> ineligible() {
     return report().ineligibility();
@@ -272,8 +263,7 @@ record MemberAnswer(
   }
 
   /**
-   * Returns a sentence for each warning that the member reports. The list is also empty if this
-   * client has not received the member's report.
+   * Returns a message for each warning that the member reports. The list is empty if there are no warnings, or if the peer report was not received.
    */
   List<String> cautions() {
     return report().cautions().stream()
@@ -308,8 +298,7 @@ record MemberAnswer(
   }
 
   /**
-   * Describes a counter of refused messages. The counters for requests and for replies use the same
-   * reasons.
+   * Returns the reason for refusing the messages that {@code counter} counts. Request counters and reply counters share the same reasons.
    */
   private String explainRefusal(String counter) {
     return switch (counter.replaceFirst(REFUSED + "(replies-)?", "")) {
@@ -333,8 +322,7 @@ record MemberAnswer(
   }
 
   /**
-   * Describes the member's current lease duration and election timeout. Empty if this client has
-   * not received those values.
+   * Describes the member's current lease duration and election timeout. Returns empty if the member has not reported those values.
    */
   Optional<String> times() {
     return report()
@@ -349,8 +337,7 @@ record MemberAnswer(
   }
 
   /**
-   * Describes the member's role. The description omits values that change constantly, such as the
-   * remaining lease.
+   * Describes the member's role. The description omits values that change constantly, such as the remaining lease time.
    */
   String describeRole() {
     if (status.isEmpty()) {
@@ -388,7 +375,7 @@ record MemberAnswer(
       return new Object[] {member.id(), member.address(), describeRole()};
     }
     StatusReply reply = status.get();
-    // The lease of a sole voter never expires, which the reply encodes as the maximum value.
+    // A sole voter's lease never expires. The reply encodes an unlimited lease as the maximum value.
     long lease = reply.leaseRemainingNanos();
     String left = lease < WireLimits.MAX_PROMISE_NANOS ? millis(lease) : "unlimited";
     return new Object[] {

@@ -16,7 +16,7 @@ import java.util.Optional;
  * A change to the members of a group, as requested by the operator.
  *
  * @param id the member to add, remove, move or replace; empty for the other verbs
- * @param members the members that were given with an address
+ * @param members the members that were specified as {@code ID=HOST:PORT}
  * @param priority the value of {@code --priority}
  * @param voter false if {@code --observer} is set
  */
@@ -78,7 +78,7 @@ record MembersEdit(
 
   private void requireFreeAddress(Member given, Configuration current) {
     for (ConfigurationMember other : current.members()) {
-      // An empty address means that the address is hidden from this machine.
+      // An empty address means that the member withheld the address from this client.
       if (other.address().isEmpty() || (verb != Verb.ADD && other.id().equals(id))) {
         continue;
       }

@@ -130,7 +130,7 @@ public final class MembersSubcommand extends Subcommand {
   }
 
   /**
-   * Parses the verb. This is done first, because the validation of the other arguments depends on
+   * Parses the verb, such as {@code add} or {@code remove}. The verb is parsed first, because the validation of the other arguments depends on
    * the verb.
    */
   private static Verb verb(List<String> words) throws UsageException {

@@ -25,15 +25,13 @@ final class Ranking {
   private final Map<String, Integer> explicit = new HashMap<>();
 
   /**
-   * Caches the priorities of all groups for each set of candidates, because they can only be
-   * computed for all groups at once.
+   * Caches the priority assignment for each set of candidates, because priorities can only be computed for all groups at once.
    */
   private final Map<List<Member>, Map<String, List<Member>>> assignments =
       new ConcurrentHashMap<>();
 
   /**
-   * Creates a ranking. {@code current} holds the current members of each group for which a reply
-   * was received.
+   * Creates a ranking. {@code current} holds each group's current members, and omits groups for which no member replied.
    */
   Ranking(List<String> groups, Map<String, List<Member>> current, MembersEdit command) {
     this.groups = groups;
@@ -63,8 +61,7 @@ final class Ranking {
 
   /**
    * Returns the member's priority if the operator appears to have chosen it. A configuration does
-   * not record the origin of a priority, so a priority is considered explicit if it is the same in
-   * all groups, and is neither the default nor the result of a ranking.
+   * not record where a priority came from, so a priority is considered explicit if it is the same in all groups and is neither the default nor a value that automatic ranking would assign.
    */
   private Optional<Integer> explicitPriority(
       String id, Map<String, Integer> byGroup, Map<String, List<Member>> current) {

@@ -13,8 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Determines which voters lose their vote in a membership change, and what would delay their
- * removal. Delays matter because a leader keeps working on a request after the command has exited,
+ * Determines which voters lose their vote in a membership change, and what would delay the removal of those voters. Delays matter because a leader keeps working on a request after the command has exited,
  * and could then remove a healthy voter at an unexpected time.
  */
 record Removal(Configuration current, List<Member> wanted) {
@@ -32,9 +31,7 @@ record Removal(Configuration current, List<Member> wanted) {
   }
 
   /**
-   * Returns the leaving voters that the leader can still reach. A voter whose address is being
-   * assigned to another member is considered stopped, even if the leader has not yet detected the
-   * stop.
+   * Returns the leaving voters that the leader can still reach. A voter whose address is being reassigned to another member is assumed to be down, even if the leader has not detected this yet.
    */
   List<ConfigurationMember> healthyLeavers(MemberAnswer leader) {
     return leavers().stream()
@@ -48,8 +45,7 @@ record Removal(Configuration current, List<Member> wanted) {
 
   /**
    * Returns the members for a preparatory change, which adds or moves voters before any healthy
-   * voter is removed. The result consists of the requested members and the healthy voters that are
-   * to leave. It is empty if no healthy voter leaves, or if no voter is added or moved.
+   * voter is removed. The result consists of the requested members plus the healthy voters that will be removed later. The result is empty if no healthy voter leaves, or if no voter is added or moved.
    */
   Optional<List<Member>> preparation(MemberAnswer leader) {
     List<ConfigurationMember> kept = healthyLeavers(leader);

@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the replicas that an operator specifies in a command. The methods block during lookups. */
+/** Resolves the replicas that are specified on the command line to addresses. The methods block during lookups. */
 final class Replicas {
 
   /**
@@ -122,7 +122,7 @@ final class Replicas {
   }
 
   /**
-   * Returns the replicas with the addresses of the IP version on which they listen. If a DNS name
+   * Returns the replicas, using the address family (IPv4 or IPv6) on which they listen. If a DNS name
    * has both IPv4 and IPv6 addresses, the IPv4 addresses are used unless the replicas accept
    * connections only on their IPv6 addresses.
    */
@@ -222,9 +222,7 @@ final class Replicas {
   }
 
   /**
-   * Returns the addresses in the replica list for a health probe. A Kubernetes list is not queried,
-   * because the probes of all pods would put load on the API server. A probe in a pod finds its
-   * replica by the pod's host name instead.
+   * Returns the addresses in the replica list for a health probe. If the list consists of Kubernetes pods, the result is empty, because lookups by every pod's probes would put load on the API server. In that case the probe finds the local replica by the pod's host name.
    */
   private static List<Member> listedForProbe(ReplicaList list) {
     if (list.isPods()) {
@@ -239,8 +237,7 @@ final class Replicas {
   }
 
   /**
-   * Finds the address at which the replica on this machine replies. This is usually {@code likely}.
-   * It can be another local address if the replica has not yet switched to its listed address, or
+   * Finds the address at which the replica on this machine replies. The result is usually the {@code likely} argument, but can be another local address if the replica has not yet switched to its listed address, or
    * if the replica has switched and the DNS name no longer resolves.
    */
   private static Member locate(Member likely, ReplicaList list, Arguments arguments)
@@ -274,8 +271,7 @@ final class Replicas {
   }
 
   /**
-   * Returns the first of the client's members that replies with the expected id. If no member does,
-   * returns the first member in the list.
+   * Queries the client's members in order, and returns the first member that replies with the expected id. If no member does, returns the first member in the list.
    */
   static Member firstAnswering(Client client) throws InterruptedException {
     for (Member candidate : client.members()) {
@@ -287,8 +283,7 @@ final class Replicas {
   }
 
   /**
-   * Fills in missing addresses from the replica ids. Members hide addresses from other machines,
-   * but the id of a replica is usually its address.
+   * Fills in missing addresses from the replica ids. Members omit addresses when replying to remote clients, but a replica's id is usually the same as its address.
    */
   static StatusReply withAddresses(StatusReply status) {
     return new StatusReply(

@@ -26,14 +26,13 @@ import java.util.stream.Collectors;
  */
 final class VoterCheck {
 
-  /** The smallest number of voters that still has a majority after one voter stops. */
+  /** The minimum number of voters needed to retain a majority when one voter stops. */
   private static final int REDUNDANT_VOTERS = 3;
 
   private VoterCheck() {}
 
   /**
-   * Returns a sentence for each unmet requirement, or an empty list if the check passes. The
-   * sentences contain no term numbers, so that equal sentences from many groups can be merged.
+   * Returns a message for each unmet requirement, or an empty list if the check passes. The messages omit term numbers, so that identical messages from many groups can be merged.
    *
    * @param given the members that the operator has specified
    */
@@ -95,9 +94,7 @@ final class VoterCheck {
   }
 
   /**
-   * Returns a sentence for each ineligible member if the leader has no eligible successor. By
-   * default, a member hides its eligibility from other machines. If any member is known to be
-   * ineligible, members with hidden eligibility are assumed to be ineligible too, because an update
+   * Returns a message for each ineligible member if the leader has no eligible successor. By default, members do not report their eligibility to remote clients. If any member is known to be ineligible, members with unknown eligibility are assumed to be ineligible too, because an update
    * that breaks one member is likely to break all members.
    */
   private static List<String> missingSuccessor(Configuration current, ClusterReport report) {
@@ -122,8 +119,7 @@ final class VoterCheck {
   }
 
   /**
-   * Returns the members that may lead if they are eligible. Among replicas this includes observers,
-   * because the leader can make an observer a voter.
+   * Returns the members that the configuration allows to lead, whether or not they are currently eligible. In a cluster of replicas, observers are included, because the leader can promote an observer to a voter.
    */
   private static List<MemberAnswer> candidates(Configuration current, ClusterReport report) {
     return current.members().stream()
@@ -133,7 +129,7 @@ final class VoterCheck {
   }
 
   /**
-   * Returns a sentence for each way in which stopping a member can leave the group without a
+   * Returns a warning for each way in which stopping a member can leave the group without a
    * leader, even though the check passes.
    */
   static List<String> cautions(ClusterReport report) {
@@ -155,7 +151,7 @@ final class VoterCheck {
               answer ->
                   answer.peers().isPresent()
                       && answer.status().filter(StatusReply::active).isPresent())) {
-        // The leader's report includes this caution, so add it only if that report is missing.
+        // The leader's peer report already contains this warning, so add the warning only if the peer report was not received.
         cautions.add(
             "with fewer than %d voters, another crash can leave the cluster without a leader"
                 .formatted(REDUNDANT_VOTERS));
@@ -185,7 +181,7 @@ final class VoterCheck {
   }
 
   /**
-   * Formats the cautions. Each line ends with a line break, so that the {@link #verdict} can be
+   * Formats each warning as a "Caution:" line. Each line ends with a line break, so that the {@link #verdict} can be
    * appended.
    */
   static String cautionLines(List<String> cautions) {
