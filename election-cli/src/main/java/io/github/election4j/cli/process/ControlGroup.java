@@ -17,9 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * A Linux control group (version 2) that contains all processes started by a program. The kernel
- * reports whether the group is empty, and can kill all its processes at once, even processes of
- * other users. Creating a control group requires a permission, such as systemd's {@code
- * Delegate=yes}.
+ * reports whether the group is empty, and can kill all processes in the group at once, including those owned by other users. Creating a control group requires permission, which systemd's {@code Delegate=yes} grants, for example.
  */
 public record ControlGroup(Path folder) {
 
@@ -52,7 +50,7 @@ public record ControlGroup(Path folder) {
   }
 
   /**
-   * Returns the directory of this process's control group. The hierarchy may be mounted in several
+   * Returns the directory of this process's control group. The cgroup hierarchy may be mounted in several
    * places.
    */
   static Optional<Path> place(List<String> groups, List<String> mounts) {
@@ -88,7 +86,7 @@ public record ControlGroup(Path folder) {
       }
       group.delete();
     } catch (IOException notAllowed) {
-      // Continue without a control group, as in the case where cgroup.kill is not writable.
+      // Continue without a control group, just as when cgroup.kill is not writable.
     }
     return Optional.empty();
   }
@@ -102,7 +100,7 @@ public record ControlGroup(Path folder) {
   }
 
   /**
-   * Moves a process into the group, so that its future children are in the group too. Returns false
+   * Moves a process into the group, so that any children that the process starts later also belong to the group. Returns false
    * if the move is not permitted.
    */
   boolean take(long pid) {
@@ -178,7 +176,7 @@ public record ControlGroup(Path folder) {
       try {
         Files.deleteIfExists(group);
       } catch (IOException inUse) {
-        // Give up. The control group then remains as an empty directory until the next boot.
+        // Give up, leaving the control group behind as an empty directory until the next reboot.
         return;
       }
     }

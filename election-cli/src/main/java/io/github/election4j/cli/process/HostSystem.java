@@ -45,7 +45,7 @@ public enum HostSystem {
   }
 
   /**
-   * Returns a path below {@code /proc}, or empty on systems other than Linux. The path need not
+   * Returns a path under {@code /proc}, or empty on systems other than Linux. The path need not
    * exist.
    */
   Optional<Path> proc(String path) {

@@ -16,8 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * The write end of a pipe that detects when all processes of a program have exited. The program and
- * its children inherit the read end, but never read from it. When the last of these processes
+ * Uses a pipe to detect when all of a program's processes have exited. This record holds the write end. The program and its children inherit the read end, but never read from it. When the last of these processes
  * exits, a write fails and {@code ended} completes. A process that closes its inherited
  * descriptors, as sudo does, is not detected.
  */
@@ -30,8 +29,7 @@ record InheritedPipe(Path proc, Path name, OutputStream end, CompletableFuture<B
   static final int DESCRIPTOR = 9;
 
   /**
-   * Opens a second write end of the pipe to the process's standard input, because Java closes its
-   * own write end when the process exits, although child processes may still be running.
+   * Opens a second write end of the pipe to the process's standard input. Java closes the original write end when the process exits, even though child processes may still be running.
    */
   static Optional<InheritedPipe> of(Process process, Path proc) {
     Optional<Path> name = linkOf(descriptors(proc, process.pid()).resolve("0"));
@@ -49,7 +47,7 @@ record InheritedPipe(Path proc, Path name, OutputStream end, CompletableFuture<B
   }
 
   /**
-   * Starts the thread that watches the pipe. Call this method after the process has read its input.
+   * Starts the thread that watches the pipe. Call this method after the waiting shell in {@link GatedProgram} has been released or killed.
    */
   void watch() {
     Thread.ofPlatform().daemon().name("inherited-pipe").start(this::fill);

@@ -18,7 +18,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
- * Terminates all processes of a program. Some processes may be invisible to this JVM, so the
+ * Terminates all of a program's processes. Some processes may be invisible to this JVM, so the
  * program is considered terminated only if all visible processes have exited, the inherited pipe is
  * closed, and the control group is empty. On a system that hides processes, the process group must
  * also be empty. Not thread-safe.
@@ -96,8 +96,7 @@ public final class ProgramProcesses {
    * Sends SIGTERM to newly found processes, or SIGKILL to all processes once the grace period has
    * expired.
    *
-   * @param forcedForNanos the time since the grace period expired; negative while it is still
-   *     running
+   * @param forcedForNanos the time since the grace period expired; negative during the grace period
    */
   public Progress end(long forcedForNanos) {
     if (forcedForNanos >= 0) {
@@ -113,8 +112,7 @@ public final class ProgramProcesses {
   }
 
   private boolean haveEnded() {
-    // List the descendants before signalling them, because the children of a process cannot be
-    // found after it has exited.
+    // List the descendants before signalling them, because a process's children cannot be found once the parent has exited.
     Stream<ProcessHandle> roots =
         found.isEmpty() ? processes.apply(program).stream() : List.copyOf(found).stream();
     roots
@@ -136,7 +134,7 @@ public final class ProgramProcesses {
       return false;
     }
     searchedAtNanos = Optional.of(now);
-    // Only the error "No such process" shows that the process group is empty. After a permission
+    // Only the error "No such process" proves that the process group is empty. After a permission
     // error, processes may remain.
     if (noneLeft && signalGroup("0").contains("No such process")) {
       return true;
@@ -175,8 +173,7 @@ public final class ProgramProcesses {
 
   /**
    * Returns whether the process is a zombie. On Linux, a zombie is recognized by its missing
-   * command line. Other systems also hide the command line of another user's process, so on those
-   * systems a zombie is considered running until it is reaped.
+   * command line. On other systems, the command line is also missing for processes owned by other users, so a zombie is considered running until it is reaped.
    */
   private boolean isZombie(ProcessHandle process) {
     ProcessHandle.Info info = process.info();
@@ -185,7 +182,7 @@ public final class ProgramProcesses {
 
   /**
    * Signals the process group and the control group. Called only after the visible processes have
-   * exited, because they would otherwise receive the signal twice.
+   * exited, because those processes would otherwise receive the signal twice.
    */
   private void signalGroups() {
     if (byForce) {
@@ -253,7 +250,7 @@ public final class ProgramProcesses {
   }
 
   /**
-   * Returns the letter for the process's state in {@code /proc}. For example, D is an
+   * Returns the process's one-letter state code from {@code /proc}. For example, D means an
    * uninterruptible wait in the kernel.
    */
   private Optional<String> state(ProcessHandle process) {
@@ -283,8 +280,7 @@ public final class ProgramProcesses {
   }
 
   /**
-   * Returns whether {@code /proc} is mounted with {@code hidepid}. If it is mounted several times,
-   * only the options of the last mount apply.
+   * Returns whether {@code /proc} is mounted with {@code hidepid}. If there are several mounts, only the last mount's options apply.
    */
   static boolean mountHides(List<String> mounts) {
     return mounts.stream()

@@ -29,8 +29,7 @@ final class WindowsArguments {
   }
 
   /**
-   * Quotes an argument by the rules of the C runtime: backslashes are doubled only if a quote
-   * follows them.
+   * Quotes an argument according to the C runtime's rules: backslashes are doubled only when they precede a quote.
    */
   private static String quote(String argument) {
     if (!argument.isEmpty() && argument.chars().noneMatch(c -> SPECIAL.indexOf(c) >= 0)) {

@@ -12,8 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Transfers the program and its arguments as the first data on the supervisor's standard input.
- * They are not passed on the supervisor's command line, because Windows would expand wildcards and
+ * Sends the program and its arguments to the supervisor, at the start of the supervisor's standard input. The supervisor's command line is not used, because Windows would expand wildcards and
  * remove quotes there.
  */
 final class ProgramArguments {

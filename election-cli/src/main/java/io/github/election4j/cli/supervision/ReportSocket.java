@@ -72,7 +72,7 @@ record ReportSocket(ServerSocketChannel server, Path path) implements Closeable 
     }
   }
 
-  /** Waits for the supervisor, and accepts no other connection. */
+  /** Waits for the supervisor to connect, and then closes the server socket so that no other process can connect. */
   InputStream accept() throws IOException {
     SocketChannel supervisor = server.accept();
     close();

@@ -28,11 +28,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Starts and stops the program of one group as the member instructs. The program is also stopped if
+ * Starts and stops one group's program according to the member's instructions. The program is also stopped if
  * the lease is not renewed in time, or if the member's process exits. Any thread may call {@link
  * #on}.
  *
- * <p>All {@code Supervision} instances of a member run in one supervisor process. Instructions
+ * <p>All of a member's {@code Supervision} instances run in one supervisor process. Instructions
  * arrive on standard input, which is closed when the member's process exits. Reports are sent
  * through a {@link ReportSocket}, because the programs use standard output.
  */
@@ -47,15 +47,14 @@ public final class Supervision {
   /** The exit status that a shell reports for a program that it cannot start. */
   static final int CANNOT_START = 127;
 
-  /** The interval between checks of the processes of a program that is being terminated. */
+  /** How often a program's processes are polled while the program is being terminated. */
   static final long POLL_NANOS = Duration.ofMillis(10).toNanos();
 
   /** Used instead of {@link #POLL_NANOS} after the program has been reported as stuck. */
   private static final long STUCK_POLL_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * How long the supervisor waits for the member after a termination signal. The member usually
-   * receives the same signal, and then stops its supervisor within this time.
+   * How long the supervisor waits for the member after a termination signal. The member usually receives the same signal and stops the supervisor before this timeout expires.
    */
   private static final Duration EXIT_TIMEOUT_AFTER_SIGNAL = Duration.ofSeconds(5);
 
@@ -65,7 +64,7 @@ public final class Supervision {
    * How to run the program.
    *
    * @param grace the time between SIGTERM and SIGKILL
-   * @param lines whether the program's output is copied in whole lines
+   * @param lines whether the program's output is copied to standard output line by line
    */
   record Plan(
       List<String> program, Map<String, String> environment, Duration grace, boolean lines) {}
@@ -163,7 +162,7 @@ public final class Supervision {
         end(MEMBER);
       }
       default -> {
-        // The other kinds only wake this thread, which calls check() after processing the messages.
+        // Other messages merely wake up this thread, which calls check() after processing the messages.
       }
     }
   }
@@ -250,7 +249,7 @@ public final class Supervision {
 
   /**
    * Runs the supervisor process. The arguments are the path of the member's socket, the grace
-   * period in nanoseconds, and whether output is copied in whole lines. Standard input begins with
+   * period in nanoseconds, and whether output is copied line by line. Standard input begins with
    * the {@link ProgramArguments}.
    */
   public static void main(String[] words) throws IOException, InterruptedException {
@@ -290,8 +289,7 @@ public final class Supervision {
     try {
       report.write(reports);
     } catch (IOException memberIsGone) {
-      // main() also detects the member's exit, when standard input is closed, and handles that
-      // case.
+      // The member has exited. main() handles the exit when standard input is closed.
     }
   }
 
@@ -303,8 +301,7 @@ public final class Supervision {
   }
 
   /**
-   * Terminates the programs before the supervisor exits on a signal. The signal may have been sent
-   * to all processes of the terminal.
+   * Terminates the programs before the supervisor exits on a signal. The signal may have been sent to every process in the terminal, as with Ctrl-C.
    */
   private static void endAfterSignal(Map<String, Supervision> groups, Thread main) {
     groups.values().forEach(group -> group.on(SupervisorMessage.of(Kind.SIGNALLED)));
