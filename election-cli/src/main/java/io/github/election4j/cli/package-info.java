@@ -4,7 +4,7 @@
  */
 
 /**
- * The {@code election} command. Its entry point is {@code Main}, which lists the subcommands. The
+ * The {@code election} command. The entry point is {@code Main}, which lists the subcommands. The
  * packages {@code console} and {@code process} do not depend on any other package of the command.
  */
 package io.github.election4j.cli;

@@ -23,10 +23,9 @@ public final class LeaderHistory {
   public record Tenure(String group, String leader, long term, Instant since) {}
 
   /**
-   * A failover: the leadership of a killed leader, and the leaderships that followed it.
+   * A failover, consisting of the killed leader's tenure and all subsequent tenures.
    *
-   * @param endedAt the time of the kill, or the earlier time at which the leader reported the loss
-   *     of its leadership
+   * @param endedAt when the leader was killed or when it reported losing leadership, whichever was earlier
    */
   public record Failover(Tenure before, Instant endedAt, Instant killedAt, List<Tenure> after) {
 
@@ -85,7 +84,7 @@ public final class LeaderHistory {
     endTenureOf(member);
   }
 
-  /** Returns whether a member has reported an event since its last start. */
+  /** Returns whether a member has reported an event since the member was last started. */
   public boolean knows(String member) {
     return lastEvents.containsKey(member);
   }

@@ -34,13 +34,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A cluster on this machine, in which each member has its own process and connects by TCP on
- * loopback. The standard input of each member is a pipe from this process, so all members exit when
+ * A cluster on this machine, in which each member runs in its own process and communicates over loopback TCP. Each member's standard input is a pipe from this process, so all members exit when
  * this process exits. Not thread-safe, except for {@link #close}.
  */
 public final class LocalCluster implements AutoCloseable {
 
-  /** The name of the first group. Further groups have this name followed by a number. */
+  /** The name of the first group. Additional groups use this name with a numeric suffix. */
   public static final String GROUP = "demo";
 
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
@@ -179,8 +178,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Stops tracking a member's process and returns the process. Its exit is then not reported as an
-   * error, and {@link #close} does not stop it.
+   * Stops tracking a member's process and returns the process. After this call, the process's exit is not reported as an error, and {@link #close} does not stop the process.
    */
   public Process release(String id) {
     return Optional.ofNullable(running.remove(id)).orElseThrow();
@@ -240,7 +238,7 @@ public final class LocalCluster implements AutoCloseable {
                 id, process.exitValue(), String.join(" / ", Files.readAllLines(messages(id)))));
   }
 
-  /** Stops all processes, with a hand-over if possible, and deletes all files. Idempotent. */
+  /** Stops all processes, gracefully if possible, and deletes the cluster's temporary directory. Idempotent. */
   @Override
   public void close() {
     lock.lock();

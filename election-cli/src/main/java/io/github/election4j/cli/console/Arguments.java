@@ -67,8 +67,7 @@ public final class Arguments {
   }
 
   /**
-   * An option that was set. {@code text} is its value as written, before it was split into {@code
-   * values}.
+   * An option that was set. {@code text} is the raw value, before being split into {@code values}.
    */
   private record Given(List<String> values, String text, Source source) {}
 
@@ -107,8 +106,7 @@ public final class Arguments {
   }
 
   /**
-   * Records an error in the syntax of an option's value, unless the option already has such an
-   * error.
+   * Records a syntax error in an option's value. Only the first syntax error is recorded for each option.
    */
   void refuse(String name, String fault) {
     if (refused.add(name)) {
@@ -117,8 +115,7 @@ public final class Arguments {
   }
 
   /**
-   * Returns whether {@link #refuse} has recorded a syntax error for the option. Any further errors
-   * in that option are only consequences of the syntax error.
+   * Returns whether {@link #refuse} has recorded a syntax error for the option. If so, any other errors for that option are follow-on errors.
    */
   public boolean isRefused(String name) {
     return refused.contains(name);
@@ -136,7 +133,7 @@ public final class Arguments {
     return find(name).map(Given::values).orElse(List.of());
   }
 
-  /** Returns the value of an option as written, including any trailing comma. */
+  /** Returns an option's raw value, including any trailing comma. */
   Optional<String> text(String name) {
     return find(name).map(Given::text);
   }
@@ -194,8 +191,7 @@ public final class Arguments {
   }
 
   /**
-   * Makes {@link #optional} and {@link #get} record an invalid value as an error instead of
-   * throwing, and treat the option as not set.
+   * Makes {@link #optional} and {@link #get} record an error for an invalid value and treat the option as unset, instead of throwing an exception.
    */
   public void collectFaults() {
     collecting = true;

@@ -23,11 +23,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The options with which all subcommands specify the cluster: its members, replicas and groups. */
+/** Defines and parses the options that specify a cluster's members, replicas and groups. The subcommands share these options. */
 public final class ClusterOptions {
 
   /**
-   * The maximum number of groups for one command. The heap limit of the runtime image is sized for
+   * The maximum number of groups per invocation. The runtime image's heap limit is sized for
    * this number.
    */
   public static final int MAX_GROUPS = 10_000;
@@ -80,8 +80,7 @@ public final class ClusterOptions {
   }
 
   /**
-   * Returns the groups of {@code --group} and {@code --groups} without duplicates, or the group
-   * "default" if there are none. Blocks while it reads a file.
+   * Returns the distinct groups specified by {@code --group} and {@code --groups}, or the group "default" if no group is specified. Blocks while reading the groups file.
    */
   public static List<String> groups(Arguments arguments) throws UsageException {
     Optional<Path> file = arguments.optional("groups", PropertyValues::file);
@@ -98,7 +97,7 @@ public final class ClusterOptions {
   /**
    * Returns the values of {@code --group} without duplicates, or an empty list if the option is not
    * set. Warns if a value is also the name of a file, because the user may have meant {@code
-   * --groups}. This check blocks on the file system.
+   * --groups}. This check performs blocking file I/O.
    */
   private static List<String> namedGroups(Arguments arguments) throws UsageException {
     if (arguments.isRefused("group")) {
@@ -128,8 +127,7 @@ public final class ClusterOptions {
   }
 
   /**
-   * Ignores {@code ELECTION_GROUP} if the option {@code groups} is set, because every program that
-   * a leader runs inherits that variable.
+   * Ignores {@code ELECTION_GROUP} if the option {@code groups} is set. The variable may merely be inherited, because {@code election run} sets it for the leader's program.
    */
   static void dropUnusedVariable(Arguments arguments) {
     if (arguments.has("groups") && arguments.source("group").name().equals("ELECTION_GROUP")) {
@@ -159,8 +157,7 @@ public final class ClusterOptions {
 
   private static ReplicaList replicaList(String text, TransportProvider transport) {
     try {
-      // Accept a trailing comma after a single entry. A truncated list is harmless here, because a
-      // client never bootstraps a cluster.
+      // Accept a trailing comma after a single entry. The comma may indicate a truncated list, but that is harmless here, because a client never bootstraps a cluster.
       ReplicaList list = ReplicaList.parse(String.join(",", WrittenList.entries(text)));
 
       if (list.entries().stream().allMatch(entry -> transport.addressFault(entry).isEmpty())) {
@@ -189,7 +186,7 @@ public final class ClusterOptions {
   }
 
   /**
-   * Parses members whose addresses have the format of the selected transport. Error messages begin
+   * Parses a list of members, using the selected transport's address format. Error messages begin
    * with {@code what}.
    */
   public static List<Member> readAll(String what, List<String> texts, Arguments arguments)

@@ -7,7 +7,7 @@ package io.github.election4j.cli.console;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Formats a list of groups for a message, and abbreviates a long list. */
+/** Formats a list of group names for use in a message. Long lists are abbreviated. */
 public final class GroupNames {
 
   private static final int MAX_NAMED = 5;

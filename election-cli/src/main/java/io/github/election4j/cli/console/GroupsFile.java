@@ -16,8 +16,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads a file that contains one group name per line, or a single list of names. An ambiguous line
- * is rejected, because a misread name would start an election whose state then remains in the state
- * directory.
+ * is rejected, because a misread name would create an unintended group, whose state would remain in the state directory.
  */
 final class GroupsFile {
 
@@ -26,8 +25,7 @@ final class GroupsFile {
   private static final String SEPARATOR = "[,;\t]";
 
   /**
-   * Matches the # that starts a comment. A # directly after a character of a name is treated as
-   * part of the name, which makes the name invalid.
+   * Matches the # that starts a comment. A # that directly follows a name is treated as part of the name, which makes the name invalid.
    */
   private static final Pattern COMMENT = Pattern.compile("(?:^\"?|(?<=[\\s\\p{Z},;]))#");
 
@@ -54,8 +52,7 @@ final class GroupsFile {
   private GroupsFile() {}
 
   /**
-   * Returns the group names in the order of the file, including duplicates. Blocks while it reads
-   * the file.
+   * Returns the group names in file order, including duplicates. Blocks while reading the file.
    */
   static List<String> read(Source option, Path file, Consumer<String> warnings)
       throws UsageException {
@@ -122,8 +119,7 @@ final class GroupsFile {
   }
 
   /**
-   * Returns whether the rows form a table, in which a trailing separator marks an empty column
-   * instead of a list that continues on the next line. The rows form a table if they have a header,
+   * Returns whether the rows form a table. In a table, a trailing separator marks an empty column, whereas in a list it means that the list continues on the next line. The rows form a table if they have a header,
    * or if they look like a spreadsheet export: the same number of separators on each line, and no
    * space after a separator.
    */

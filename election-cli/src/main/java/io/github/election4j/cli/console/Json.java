@@ -78,8 +78,7 @@ public final class Json {
   }
 
   /**
-   * Parses a JSON object without nested values, and returns its fields as strings in their original
-   * order. Null fields are omitted. Throws {@link IllegalArgumentException} for any other input.
+   * Parses a JSON object without nested values, and returns the fields as strings, in input order. Null fields are omitted. Throws {@link IllegalArgumentException} for any other input.
    */
   public static Map<String, String> readFlat(String line) {
     Map<String, String> values = new LinkedHashMap<>();

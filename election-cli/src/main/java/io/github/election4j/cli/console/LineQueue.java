@@ -59,8 +59,7 @@ public final class LineQueue {
    */
   public LineQueue(String name, OutputStream stream) {
     this.stream = stream;
-    // Start the thread now, because the system may be unable to start a thread later, when the
-    // first line is added.
+    // Start the thread eagerly, because the system may have run out of threads by the time the first line is added.
     Thread.ofPlatform().daemon().name(name).start(this::writeAll);
   }
 
@@ -74,7 +73,7 @@ public final class LineQueue {
 
   /**
    * Adds a line, or drops it if the queue is full. Consecutive dropped lines are replaced by a
-   * single notice, which {@code dropNotice} creates from their count.
+   * single notice, which {@code dropNotice} creates from the number of dropped lines.
    */
   public void offer(String line, LongFunction<String> dropNotice) {
     add(line, Optional.of(dropNotice));

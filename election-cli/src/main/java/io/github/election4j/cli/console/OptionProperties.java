@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Adapts the options to the library's property parsers, and adds the source of an option to each
- * error message.
+ * Adapts the options to the library's property parsers, and prefixes each error message with the location where the option was set.
  */
 record OptionProperties(Arguments arguments, Consumer<String> faults) implements PropertySource {
 

@@ -16,8 +16,7 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /**
- * The options of a subcommand, and the parser of its command line: {@code --name}, {@code --name
- * VALUE} or {@code --name=VALUE}, in any order. Immutable.
+ * Defines a subcommand's options and parses its command line. Options are written as {@code --name}, {@code --name VALUE} or {@code --name=VALUE}, in any order. Immutable.
  */
 public record Options(List<Option> all, boolean takesWords, boolean takesProgram) {
 
@@ -41,8 +40,7 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
     }
 
     /**
-     * Creates the option for a setting. Its help text consists of the description, the environment
-     * variable and the default.
+     * Creates the option for a setting. The option's help text consists of the description, the environment variable and the default value.
      */
     static Option of(Setting setting, String description) {
       StringJoiner help = new StringJoiner("; ").add(description);
@@ -148,14 +146,13 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
   }
 
   /**
-   * Warns of environment variables that the command ignores. The library's {@code builderFrom}
+   * Warns about environment variables that the command ignores. The library's {@code builderFrom}
    * reads a variable for every setting, so a user may expect the command to do the same.
    */
   void warnOfUnreadVariables(Map<String, String> environment, Arguments arguments) {
     for (Option option : all) {
       String variable = "ELECTION_" + option.name.toUpperCase(Locale.ROOT).replace('-', '_');
-      // ELECTION_ID is exempt, because "election run" sets it for the leader's program, and that
-      // program may itself invoke this command.
+      // ELECTION_ID is exempt, because "election run" sets it for the leader's program, which may in turn invoke this command.
       if (!environment.getOrDefault(variable, "").isBlank()
           && !variable.equals(option.variable)
           && !variable.equals("ELECTION_ID")
@@ -233,7 +230,7 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
   }
 
   /**
-   * Returns a "did you mean" suffix with the known word that resembles {@code word}, or {@code
+   * Returns a "did you mean" suffix that suggests a known word similar to {@code word}, or {@code
    * other} if no known word is similar.
    */
   public static String guess(String prefix, String word, Collection<String> known, String other) {

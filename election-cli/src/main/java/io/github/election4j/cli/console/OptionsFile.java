@@ -19,8 +19,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads options from a UTF-8 file in the format of {@link java.util.Properties}. The keys are the
- * option names without {@code --}. An option that takes no value is set to {@code true} or {@code
- * false}. An entry is rejected if {@code Properties} would parse it differently from what the
+ * option names without {@code --}. A flag (an option without a command-line value) takes the value {@code true} or {@code false}. An entry is rejected if {@code Properties} would parse it differently from what the
  * author probably intended.
  */
 public final class OptionsFile {
@@ -51,7 +50,7 @@ public final class OptionsFile {
 
   /**
    * Adds the options in the file to {@code arguments}. Options that are already set take
-   * precedence. Blocks while it reads the file.
+   * precedence. Blocks while reading the file.
    */
   public static void read(Path file, Options options, Arguments arguments) throws UsageException {
     List<String> text = TextFile.lines(arguments.source("config"), file, "a properties file");
@@ -108,8 +107,7 @@ public final class OptionsFile {
               .formatted(source, before, option.repeatable() ? ", with commas" : ""));
       return;
     }
-    // An incorrect line continuation also affects the next entry, so it is an error even if this
-    // entry is overridden.
+    // An incorrect line continuation also affects the next entry, so report the error even if the current entry is overridden.
     Optional<String> fault = continuationFault(entry, option);
     if (arguments.has(key)) {
       fault.ifPresent(arguments::addFault);

@@ -17,8 +17,7 @@ import java.util.regex.Pattern;
  * report mistakes.
  *
  * @param number the line on which the entry begins
- * @param parts the part of the value on each line, with its escapes but without the continuation
- *     backslash
+ * @param parts the value, split into one string per line, with escapes intact but without the continuation backslashes
  * @param blankAfterBackslash the number of the first line with white space after a continuation
  *     backslash, or 0 if there is no such line
  */
@@ -29,8 +28,7 @@ record PropertyLine(int number, String key, List<String> parts, int blankAfterBa
   private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(?:u(\\p{XDigit}{4})|(.))");
 
   /**
-   * The characters that may be escaped. A backslash before any other character is probably the
-   * separator of a Windows path.
+   * The characters that may be escaped. A backslash before any other character is probably a Windows path separator.
    */
   private static final String ESCAPED = "\\ =:#!;,/";
 
@@ -95,7 +93,7 @@ record PropertyLine(int number, String key, List<String> parts, int blankAfterBa
   }
 
   /**
-   * Returns the value with a line break between its parts, and with each escape replaced by "x".
+   * Returns the value with its line breaks preserved and each escape sequence replaced by the placeholder "x".
    */
   String withoutEscapes() {
     return ESCAPE.matcher(String.join("\n", parts)).replaceAll("x");

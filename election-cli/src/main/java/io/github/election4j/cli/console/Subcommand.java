@@ -23,8 +23,7 @@ public abstract class Subcommand {
   private final Supplier<Options> options;
 
   /**
-   * Creates a subcommand. Its options are built on demand, because most invocations need the
-   * options of only one subcommand.
+   * Creates a subcommand. The options are built lazily, because most invocations need only one subcommand's options.
    */
   protected Subcommand(String name, String summary, String synopsis, Supplier<Options> options) {
     this.name = name;

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Formats text in aligned columns. The last cell of a row is wrapped to the width of a terminal.
+ * Formats text in aligned columns. The last cell of a row is wrapped to fit an 80-column terminal.
  */
 public final class Table {
 
@@ -32,7 +32,7 @@ public final class Table {
    */
   private static final char TOGETHER = '\u00a0';
 
-  /** Matches a term and the two or more spaces before its description, as in a glossary. */
+  /** Matches the start of a glossary-style line: a term, followed by two or more spaces before the description. */
   private static final Pattern TERM = Pattern.compile(" *\\S+(?: \\S+)* {2,}(?=\\S)");
 
   /**

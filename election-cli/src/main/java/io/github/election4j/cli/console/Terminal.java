@@ -19,7 +19,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * Writes results to standard output and messages to standard error. Printing a result blocks while
  * the pipe is full, but printing a message never blocks. A running member must never block on
- * output, so it uses {@link #resultQueue}. Lines are lost if the reader has closed the stream.
+ * output, so members print through {@link #resultQueue}. Lines are lost if the reader has closed the stream.
  * Thread-safe.
  */
 public final class Terminal {
@@ -69,7 +69,7 @@ public final class Terminal {
 
   /** Returns whether standard output is a terminal on which a page can be redrawn in place. */
   // Since Java 22, the default console may exist even without a terminal, so this method selects
-  // the console of java.base.
+  // the console implementation in java.base.
   @SuppressWarnings("SystemConsoleNull")
   public boolean canRedraw() {
     String kind = System.getenv().getOrDefault("TERM", "");
@@ -94,8 +94,7 @@ public final class Terminal {
   }
 
   /**
-   * Returns the queue that writes to standard error. Callers use it to keep their lines separate
-   * from the standard output of the leader's program.
+   * Returns the queue that writes to standard error. Callers use this queue to avoid mixing their lines with the output that the leader's program writes to standard output.
    */
   public LineQueue messageQueue() {
     return messages;
@@ -115,8 +114,7 @@ public final class Terminal {
         new OutputStream() {
           @Override
           public void write(int oneByte) {
-            // Drop the carriage return that println() writes on Windows, because the queue would
-            // print it as '?'.
+            // Drop the carriage return that println() writes on Windows, because the queue would print that character as '?'.
             if (oneByte != '\n' && oneByte != '\r') {
               line.write(oneByte);
             }

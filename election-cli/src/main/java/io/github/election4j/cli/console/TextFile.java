@@ -14,7 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads the lines of a manually edited file, and quotes its content for error messages. */
+/** Reads the lines of a manually edited file, and quotes excerpts for error messages. */
 final class TextFile {
 
   /**
@@ -29,8 +29,7 @@ final class TextFile {
   private TextFile() {}
 
   /**
-   * Reads the lines of a file. Only CR and LF are treated as line terminators. Blocks on the file
-   * system.
+   * Reads the lines of a file. Only CR and LF are treated as line terminators. Performs blocking file I/O.
    */
   static List<String> lines(Source option, Path file, String expected) throws UsageException {
     String fault;

@@ -11,9 +11,8 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 
 /**
- * Formats and parses RFC 3339 timestamps in UTC with microseconds. A timestamp always has 27
- * characters, so timestamps sort correctly as strings. The JDK's formatters are avoided, because
- * loading them takes longer than an election.
+ * Formats and parses RFC 3339 timestamps in UTC with microsecond precision. A timestamp always has 27
+ * characters, so timestamps sort correctly as strings. The JDK's formatters are avoided, because loading their classes takes longer than electing a leader.
  */
 public final class Timestamps {
 

@@ -28,14 +28,13 @@ public final class TransportArguments {
   private static final String SOCKET = "socket";
 
   /**
-   * The maximum number of providers to examine. The limit ends the search with an error even if the
-   * service loader throws on every attempt.
+   * The maximum number of providers to examine. The limit prevents an infinite loop if the service loader throws on every attempt.
    */
   private static final int MAX_PROVIDERS = 100;
 
   private TransportArguments() {}
 
-  /** Adds the transport and TLS options, which every subcommand that connects to members needs. */
+  /** Adds the transport and TLS options. Every subcommand that connects to members needs these options. */
   public static Options addTo(Options options) {
     return addNameTo(options).add(Settings.of(Setting.Kind.TLS));
   }
@@ -73,7 +72,7 @@ public final class TransportArguments {
   }
 
   /**
-   * Returns the custom transport for an operator's requests, or empty if the socket transport is
+   * Returns the custom transport over which status and admin requests are sent, or empty if the socket transport is
    * selected.
    */
   public static Optional<ByteTransport> forOperator(Arguments arguments, String group)

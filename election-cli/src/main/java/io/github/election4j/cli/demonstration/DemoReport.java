@@ -25,14 +25,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Prints the progress of the demo as JSON or as a human-readable timeline, and optionally adds it
- * to a {@link Picture}.
+ * Prints the demo's progress as JSON or as a human-readable timeline, and optionally records the events in a {@link Picture}.
  */
 final class DemoReport {
 
   private static final int TIMELINE_INDENT = 16;
 
-  /** The length, in characters, of the bar in the chart for a member that leads all groups. */
+  /** The maximum length of a bar in the chart, in characters. A member that leads all groups has a full-length bar. */
   private static final int MAX_BAR_LENGTH = 60;
 
   private final Terminal terminal;
@@ -45,8 +44,7 @@ final class DemoReport {
   private String group = LocalCluster.GROUP;
 
   /**
-   * Creates a report that prints a timeline for a single group. For several groups, the report
-   * prints how many groups each member leads.
+   * Creates a report. With a single group, the report prints a timeline. With several groups, it prints how many groups each member leads.
    *
    * @param allEvents whether the timeline includes every event, instead of only the leader changes
    */
@@ -67,7 +65,7 @@ final class DemoReport {
     return new Json().put("at", Timestamps.text(at)).put("group", group).put("event", event);
   }
 
-  /** Adds a JSON line to the picture, if any, and prints the line in JSON mode. */
+  /** Adds a JSON line to the picture, if there is a picture. In JSON mode, also prints the line. */
   private void emit(Object line) {
     picture.ifPresent(drawn -> drawn.takeLine(line.toString()));
     if (json) {
@@ -82,7 +80,7 @@ final class DemoReport {
     }
   }
 
-  /** Begins the section of the report that shows how the members of a new cluster start. */
+  /** Begins the report section that covers the startup of a new cluster. */
   void beginCluster(Instant at, Mode mode, String cluster) {
     group = mode.group;
     begin(at, mode.title + ": " + cluster);
@@ -207,7 +205,7 @@ final class DemoReport {
     }
   }
 
-  /** Ends the current section of the report, and prints its timeline. */
+  /** Ends the current report section and prints that section's timeline. */
   void end() {
     moments.sort(Map.Entry.comparingByKey());
     for (Map.Entry<Instant, String> moment : moments) {

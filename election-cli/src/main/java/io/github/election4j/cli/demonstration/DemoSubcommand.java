@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 public final class DemoSubcommand extends Subcommand {
 
   /**
-   * How long to wait for an election. This includes the start of the JVMs, which can take half a
+   * How long to wait for a leader to be elected. The timeout includes JVM startup, which can take half a
    * minute on an overloaded machine.
    */
   private static final Duration ELECTION_WAIT = Duration.ofSeconds(60);
@@ -49,13 +49,11 @@ public final class DemoSubcommand extends Subcommand {
   private static final Duration WAIT_PER_GROUP = Duration.ofMillis(100);
 
   /**
-   * The pause before each kill, equal to the longest lease with the default timing. Without the
-   * pause, a member that has just restarted could delay the failover by up to that time, because
-   * the member may have granted a lease of that length before its restart.
+   * The pause before each kill, equal to the maximum lease duration under the default timing. A member that has just restarted must assume that it granted such a lease before the restart, so without the pause it could delay the failover by up to that duration.
    */
   private static final Duration PAUSE_BEFORE_KILL = Duration.ofSeconds(2);
 
-  /** In a cluster of replicas, the leader keeps an odd number of voters, up to this maximum. */
+  /** The maximum number of voters in a cluster of replicas. The leader keeps the number of voters odd. */
   private static final int MAX_REPLICA_VOTERS = 5;
 
   private final Class<?> main;
@@ -148,12 +146,11 @@ public final class DemoSubcommand extends Subcommand {
   }
 
   /**
-   * The part of the demo that runs on one cluster. {@code kills} is the total number of kills in
-   * all clusters.
+   * The part of the demo that runs on one cluster. {@code kills} is the total number of leaders to kill across all clusters.
    */
   private record ClusterRun(Mode mode, LocalCluster cluster, DemoReport report, int kills) {
 
-    /** Starts the members, and performs the kills numbered {@code first} to {@code last}. */
+    /** Starts the members and then repeatedly kills the leader. The kills are numbered from {@code first} to {@code last}. */
     List<Kill> run(int first, int last) throws IOException, InterruptedException {
       startAll();
       List<Kill> done = new ArrayList<>();
@@ -174,8 +171,7 @@ public final class DemoSubcommand extends Subcommand {
     }
 
     /**
-     * Starts a replica in place of the killed replica, and waits until the cluster has all its
-     * voters again, so that a majority survives the next kill.
+     * Starts a replica in place of the killed replica, and waits until the cluster is back to its full number of voters, so that a majority survives the next kill.
      */
     private void replace(String victim) throws IOException, InterruptedException {
       report.begin(Instant.now(), "A new replica replaces " + victim);
@@ -217,8 +213,7 @@ public final class DemoSubcommand extends Subcommand {
       Instant killedAt = Instant.now();
       report.begin(killedAt, title + ": " + victim + ", the leader of " + subject);
       cluster.kill(victim);
-      // Look up the leaderships again, because the killed member's last events have only now been
-      // read, and may contain a later term.
+      // Look up the leaderships again, because kill() has read the member's final events, which may contain a later term.
       List<Tenure> lost =
           led.stream()
               .map(known -> cluster.history(known.group()).lastTenureOf(victim).orElse(known))

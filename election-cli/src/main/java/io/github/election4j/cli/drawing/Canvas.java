@@ -6,7 +6,7 @@ package io.github.election4j.cli.drawing;
 
 import io.github.election4j.wire.PlainText;
 
-/** Writes HTML and SVG. Escapes all text, so that it cannot become markup. */
+/** Writes HTML and SVG. All text is escaped, so that it cannot be interpreted as markup. */
 final class Canvas {
 
   /** The width of a character in the widest common monospaced font, relative to the font size. */

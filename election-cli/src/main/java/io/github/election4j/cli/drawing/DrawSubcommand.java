@@ -27,8 +27,7 @@ public final class DrawSubcommand extends Subcommand {
   private static final int HEAD_BYTES = 256;
 
   /**
-   * A log file that contains no event. {@code fault} is the reason why its first non-blank line, if
-   * any, is not an event.
+   * A log file without any events. {@code fault} explains why the first non-blank line, if any, could not be parsed as an event.
    */
   private record Eventless(String name, Optional<String> fault) {
 
@@ -97,8 +96,7 @@ public final class DrawSubcommand extends Subcommand {
         throw new UsageException(
             "'%s' is not a valid path; expected %s".formatted(file, noPath.getMessage()));
       } catch (IOException failed) {
-        // Add the path to the message, because the operating system's error for a directory does
-        // not include it.
+        // Add the path to the message, because the operating system omits the path when it reports an attempt to read a directory.
         throw Files.isDirectory(Path.of(file))
             ? new IOException(file + " is a directory; expected a file", failed)
             : failed;
@@ -108,8 +106,7 @@ public final class DrawSubcommand extends Subcommand {
   }
 
   /**
-   * Reads a log into the picture. Returns empty if the log contains an event, and otherwise a
-   * description of the log. Throws if no event was found because of the log's encoding.
+   * Reads a log into the picture. Returns empty if the log contains at least one event, and an {@link Eventless} record otherwise. Throws if no events were found because the log has an unsupported encoding.
    */
   private static Optional<Eventless> readEvents(String name, InputStream in, Picture picture)
       throws IOException {
@@ -120,7 +117,7 @@ public final class DrawSubcommand extends Subcommand {
     if (picture.events() > before) {
       return Optional.empty();
     }
-    // Check the encoding only if the log contains zero bytes, as UTF-16, UTF-32 and compressed
+    // Check the encoding only if the log contains NUL bytes, as UTF-16, UTF-32 and compressed
     // files do. Other encodings, such as Latin-1, do not prevent events from being found.
     if (new String(head, StandardCharsets.ISO_8859_1).indexOf(0) >= 0) {
       try {

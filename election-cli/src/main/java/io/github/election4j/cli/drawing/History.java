@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** The history of one group. Times are microseconds since the first entry. */
+/** The timeline of one group's events. Times are in microseconds since the first event. */
 record History(
     String group,
     Instant start,
@@ -45,14 +45,12 @@ record History(
   record Stretch(long from, long to, Look look) implements Timed {}
 
   /**
-   * A marker for an event on the timeline. {@code processEnded} is true if the event ended the
-   * member's process.
+   * A marker for an event on the timeline. {@code processEnded} is true if the member stopped or was killed.
    */
   record Mark(long to, String text, boolean processEnded) implements Timed {}
 
   /**
-   * A period in which a leader was active. {@code leaseOver} is the latest time at which the
-   * leader's lease can have expired.
+   * A period in which a leader was active. {@code leaseOver} is the latest possible expiry time of the leader's lease.
    */
   record Tenure(String leader, long term, long from, long to, OptionalLong lease, long leaseOver)
       implements Timed {}
@@ -62,21 +60,18 @@ record History(
   record Term(long number, long from, long to) implements Timed {}
 
   /**
-   * An arrow that represents a vote, or a follower's promise to support a lease. The arrow ends at
-   * the time of receipt.
+   * An arrow that represents a vote, or a follower's lease grant to the leader. The arrowhead is drawn at the time when the vote or grant was received.
    */
   record Arrow(boolean vote, String giver, String receiver, long requested, long to, String text)
       implements Timed {}
 
   /**
-   * A section of the history that has its own drawing. {@code first} is the time of its first
-   * event.
+   * A section of the history that is drawn as a separate diagram. {@code first} is the time of the section's first event.
    */
   record Scene(long from, long to, long first, String title) {}
 
   /**
-   * The appearance of a {@link Stretch}. The constant's name, in lower case with hyphens, is also
-   * its CSS class.
+   * The appearance of a {@link Stretch}. The CSS class name is the constant's name in lower case with hyphens.
    */
   enum Look {
     FOLLOWER("follower"),
@@ -255,8 +250,7 @@ record History(
     }
 
     /**
-     * Ends a tenure whose end the leader did not report. The assumed end is the time at which
-     * another member began to campaign, or {@code now} if there was no campaign.
+     * Ends the tenure of a leader that never reported losing leadership. The tenure is assumed to have ended when another member began to campaign, or at {@code now} if no member campaigned.
      */
     private void endUnreported(String leader, long now) {
       long firstCampaign =
@@ -276,7 +270,7 @@ record History(
     }
 
     /**
-     * Returns the event's lease in microseconds, or empty if the value in the log is missing or
+     * Returns the event's lease duration in microseconds, or empty if the value in the log is missing or
      * invalid.
      */
     private static OptionalLong lease(EventLine line) {
@@ -301,8 +295,7 @@ record History(
     }
 
     /**
-     * Adds an arrow for a voter's first promise to support a leader's lease. The voter makes this
-     * promise when it receives the first heartbeat from that leader.
+     * Adds an arrow for a voter's first lease grant to a leader. A voter grants the lease on receiving that leader's first heartbeat.
      */
     private void takePromise(long at, EventLine line) {
       String member = line.member();
@@ -388,8 +381,7 @@ record History(
     private boolean gone;
 
     /**
-     * Records the start of a process. If the previous process did not report its end, the time
-     * since its last event is drawn as "no events".
+     * Records that the member's process has started. If the previous process did not report that it stopped, the interval since the member's last event is drawn as "no events".
      */
     void start(long at) {
       if (!look.equals(Optional.of(Look.SILENT))) {
@@ -400,8 +392,7 @@ record History(
     }
 
     /**
-     * Changes the appearance of the lane. An event that arrives after the end of the process does
-     * not change the appearance, because such an event was only delivered late.
+     * Changes the appearance of the lane. Events that arrive after the process has exited do not change the appearance, because they were merely delayed.
      */
     void become(Look next, long at) {
       lastEvent = at;

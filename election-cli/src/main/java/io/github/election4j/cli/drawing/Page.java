@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Writes an HTML page with scenes for wide and narrow screens, or a single SVG drawing that can be
+ * Writes the timeline either as an HTML page with layouts for wide and narrow screens, or as a single SVG drawing that can be
  * embedded in other pages.
  */
 final class Page {
@@ -126,7 +126,7 @@ final class Page {
         .raw(drawing + "</g>\n");
   }
 
-  /** Draws the legend in as many rows as necessary. Returns its height. */
+  /** Draws the legend in as many rows as necessary, and returns the legend's height. */
   private static double legend(int width, Canvas canvas) {
     double swatch = 26;
     double x = 0;

@@ -56,7 +56,7 @@ public final class Picture {
   private final Lanes lanes = new Lanes();
 
   /**
-   * The entries to draw. This is a set, because logs may overlap and a duplicate event would change
+   * The entries to draw. A set is used because logs may overlap and a duplicate event would change
    * the drawing.
    */
   private final Set<Entry> entries = new LinkedHashSet<>();
@@ -71,7 +71,7 @@ public final class Picture {
   private Instant cut = Instant.MIN;
 
   /**
-   * An entry in the history of a group. Its time comes from the clock of the process that wrote it.
+   * An entry in the history of a group. The timestamp comes from the clock of the process that wrote the entry.
    */
   sealed interface Entry {
 
@@ -82,16 +82,15 @@ public final class Picture {
 
   record MemberEvent(Instant at, String group, EventLine line) implements Entry {}
 
-  /** Records that a member's process was killed, which the member could not report itself. */
+  /** Records that a member's process was killed. The demo writes this entry, because a killed member cannot report its own death. */
   record Killed(Instant at, String group, String member) implements Entry {}
 
   record Act(Instant at, String group, String title) implements Entry {}
 
   /**
-   * Reads lines of {@code run --json} and {@code demo --json}, and counts all other lines.
+   * Reads the output of {@code run --json} or {@code demo --json}. Lines that are not events are counted and skipped.
    *
-   * @return a message with the number of the first line that is not an event, and the reason; empty
-   *     if there is no such line
+   * @return an error message with the line number and reason for the first invalid line, or empty if all lines are valid
    */
   Optional<String> read(InputStream in) throws IOException {
     InputStream buffered = new BufferedInputStream(in);
@@ -132,8 +131,7 @@ public final class Picture {
   }
 
   /**
-   * Adds the event that {@code line} contains. Any text that a logging system has put around the
-   * event is skipped.
+   * Adds the event that {@code line} contains. Any surrounding text added by a logging system is ignored.
    */
   public void takeLine(String line) {
     tryLine(line);
@@ -151,8 +149,7 @@ public final class Picture {
       if (event.contains("\"event\":\"demo-")) {
         takeFromDemo(event);
       } else if (!event.contains("\"event\":\"command-") || !event.contains("\"member\":\"")) {
-        // Lines of "command-" events are skipped, because they only repeat the adjacent "program-"
-        // event under its former name.
+        // A "command-" event is skipped, because it duplicates the adjacent "program-" event under a legacy name.
         take(EventLine.fromJson(event));
       }
       return Optional.empty();
@@ -175,8 +172,7 @@ public final class Picture {
     String text = escaped < 0 ? line : Json.readString('"' + line.substring(escaped));
     int begin = Math.max(0, text.indexOf(BEGIN));
     int end = text.lastIndexOf('}') + 1;
-    // If a second event follows on the same line, include it in the result. The line is then
-    // reported as invalid, and the second event is not lost silently.
+    // If a second event follows on the same line, include both events in the result, so that the line is reported as invalid instead of the second event being silently lost.
     return text.substring(begin, end > begin && text.indexOf('{', end) < 0 ? end : text.length());
   }
 
@@ -209,8 +205,7 @@ public final class Picture {
 
   private void takeFromDemo(String line) {
     if (line.contains("\"event\":\"demo-finished\"")) {
-      // Check this line only superficially, because it contains nested JSON, which Json.readFlat()
-      // cannot parse.
+      // Check only the start and end of the line, because Json.readFlat() cannot parse the nested JSON in a "demo-finished" event.
       if (!line.startsWith(BEGIN) || !line.endsWith("}")) {
         throw new IllegalArgumentException("expected an object");
       }
@@ -243,8 +238,7 @@ public final class Picture {
     if (lanes.isLeftOut(entry.group())) {
       return;
     }
-    // Drop an entry that is older than the cut-off time, even if omitting a group has freed space,
-    // because the other members' entries from that period have already been dropped.
+    // Drop an entry that is older than the cut-off time, because the other members' entries from that period have already been dropped. This applies even if omitting a group has since freed space.
     if (entry.at().isBefore(cut)) {
       tooMany++;
       return;

@@ -7,8 +7,7 @@ package io.github.election4j.cli.drawing;
 import java.util.List;
 
 /**
- * Draws one section of the timeline, with a row for each member and arrows for votes and lease
- * promises.
+ * Draws one section of the timeline, with a row for each member and arrows for votes and lease grants.
  */
 final class SceneDrawing {
 
@@ -72,7 +71,7 @@ final class SceneDrawing {
     return TOP + members.indexOf(member) * LANE_HEIGHT + 12;
   }
 
-  /** Returns the x coordinate of a time. Times outside the scene are clamped to its edges. */
+  /** Converts a time to an x coordinate. Times outside the scene are clamped to the scene's edges. */
   private double x(long at) {
     double part = (double) (at - scene.from()) / (scene.to() - scene.from());
     return gutter + Math.clamp(part, 0.0, 1.0) * (right - gutter);
@@ -150,8 +149,7 @@ final class SceneDrawing {
   }
 
   /**
-   * Draws a lease as a bar while heartbeats renew it, followed by a triangle for the time from the
-   * last renewal until the lease expires.
+   * Draws a lease. A bar covers the period in which heartbeats renew the lease, and a triangle covers the time from the last renewal until expiry.
    */
   private void drawLease(History.Tenure tenure, double top) {
     if (tenure.lease().isEmpty()) {
@@ -181,8 +179,7 @@ final class SceneDrawing {
     }
 
     /**
-     * Draws the first of {@code texts} that fits when centered at {@code middle}, or at most {@code
-     * shift} away from there.
+     * Draws the first label in {@code texts} that fits. The label is centered at {@code middle}, but may be moved sideways by up to {@code shift} to make it fit.
      */
     void put(double middle, double shift, String... texts) {
       for (String text : texts) {

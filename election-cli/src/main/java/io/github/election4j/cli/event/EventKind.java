@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The kinds of event lines. Scripts depend on the printed names, so these names must not change.
+ * The types of event that {@code election run} prints. Scripts depend on the printed names, so these names must not change.
  */
 public enum EventKind {
   STARTED,
@@ -43,8 +43,7 @@ public enum EventKind {
   }
 
   /**
-   * Returns whether events of this kind are never dropped, because supervising programs act on
-   * them.
+   * Returns whether events of this kind must be printed even if the output queue is full, because programs that read the output act on these events.
    */
   public boolean isNeverDropped() {
     return this == LEADERSHIP_GAINED || this == LEADERSHIP_LOST || this == STOPPED;

@@ -32,8 +32,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Writes each event of a member as one line. Thread-safe, and printing never blocks on a slow
- * reader.
+ * Prints a member's events, one per line. Printing never blocks on a slow reader. Thread-safe.
  */
 final class EventPrinter implements ElectionListener {
 
@@ -48,8 +47,7 @@ final class EventPrinter implements ElectionListener {
   private final ReentrantLock lock = new ReentrantLock();
 
   /**
-   * Supplies the member's id, which may change while the member runs. A replica's id is known only
-   * after the replica has started, so earlier events are buffered in {@code held}.
+   * Supplies the member's id, which may change while the member runs. A replica's id is not known until the replica has started, so earlier events are buffered in {@code held}.
    */
   private Optional<Supplier<String>> member = Optional.empty();
 
@@ -58,8 +56,7 @@ final class EventPrinter implements ElectionListener {
   private Optional<String> leader = Optional.empty();
 
   /**
-   * Creates a printer. If {@code suffix} is present, events are printed as text, with the suffix
-   * after the member's id. Otherwise they are printed as JSON.
+   * Creates a printer. If {@code suffix} is present, events are printed as text, with the suffix after the member's id. Otherwise events are printed as JSON.
    */
   EventPrinter(String group, Optional<String> suffix, LineQueue lines, ElectionSettings settings) {
     this.group = group;
@@ -81,16 +78,14 @@ final class EventPrinter implements ElectionListener {
   }
 
   /**
-   * Sets the source of the member's current timing. Until this method is called, event lines report
-   * the configured lease.
+   * Sets the supplier of the member's current {@link Timing}. Until this method is called, event lines report the configured lease duration.
    */
   void useTimingOf(Supplier<Timing> member) {
     inForce = member;
   }
 
   /**
-   * Returns the current lease duration, or empty if a leader becomes active immediately after its
-   * election and therefore has no exclusive lease.
+   * Returns the current lease duration, or empty if leaders are configured to become active as soon as they are elected, in which case there is no exclusive lease.
    */
   private Optional<Duration> lease() {
     double stretch =
@@ -191,8 +186,7 @@ final class EventPrinter implements ElectionListener {
   }
 
   /**
-   * Returns a future that completes when the member's last event has been queued. Its value
-   * describes the failure if the member has failed.
+   * Returns a future that completes when the member's last event has been queued. If the member has failed, the future's value describes the failure.
    */
   CompletableFuture<Optional<String>> stopped() {
     return stopped;

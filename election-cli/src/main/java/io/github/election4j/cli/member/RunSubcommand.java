@@ -86,8 +86,7 @@ public final class RunSubcommand extends Subcommand {
     }
     Optional<String> id = arguments.optional("id", PropertyValues::name);
     boolean json = arguments.has("json");
-    // If a program is run, print text events to standard error, so that they do not mix with the
-    // program's output.
+    // If a program is run, print text events to standard error, so that the events do not mix with the program's output.
     LineQueue lines = plan.isPresent() && !json ? terminal.messageQueue() : terminal.resultQueue();
     Map<String, EventPrinter> printers = new LinkedHashMap<>();
     members.forEach(
@@ -110,8 +109,7 @@ public final class RunSubcommand extends Subcommand {
   }
 
   /**
-   * Exits when standard input is closed. If standard input is a pipe from the parent process, the
-   * member therefore exits when its parent dies.
+   * Exits when standard input is closed. If standard input is a pipe from the parent process, this makes the member exit when the parent dies.
    */
   private static void exitOnEndOfInput() {
     try {
@@ -123,7 +121,7 @@ public final class RunSubcommand extends Subcommand {
   }
 
   /**
-   * Runs one member from its start until the process exits. On a signal, a shutdown hook closes the
+   * Starts one member and runs it until the process exits. On a signal, a shutdown hook closes the
    * member and halts the JVM, because the exit status would otherwise be determined by the signal.
    */
   private record MemberRun(
@@ -136,8 +134,7 @@ public final class RunSubcommand extends Subcommand {
     private static final long LAST_EVENT_SECONDS = 2;
 
     /**
-     * How long the shutdown hook waits for a member that is still starting, for example because its
-     * disk hangs.
+     * How long the shutdown hook waits for the member to finish starting. Startup can be slow if, for example, the disk is unresponsive.
      */
     private static final long START_SECONDS = 5;
 
@@ -189,8 +186,7 @@ public final class RunSubcommand extends Subcommand {
     }
 
     /**
-     * Warns if the state directory contains groups, but none of the groups to run. The group name
-     * is then probably mistyped, and would start a second election whose fencing tokens begin at 1.
+     * Warns if the state directory contains state for other groups but not for any of the requested groups. This usually indicates a mistyped group name, which would create a separate group whose fencing tokens start at 1.
      */
     private void warnOfNewGroups() throws UsageException {
       Path state = arguments.required("state", PropertyValues::directory);
@@ -246,8 +242,7 @@ public final class RunSubcommand extends Subcommand {
     }
 
     /**
-     * Waits briefly until the last lines are written, so that the process exits even if its output
-     * is not read.
+     * Waits for the remaining output to be written. The wait has a short timeout, so that the process exits even if nobody reads the output.
      */
     private void flushOutput() {
       try {
