@@ -37,7 +37,7 @@ class ElectionBuilderTest {
 
   @Test
   @DisplayName(
-      "The builder passes the members, settings, transport, storage and listeners to the engine")
+      "The builder passes the members, settings, transport, vote store and listeners to the engine")
   void planOfAFounder() {
     ElectionListener listener = (at, event) -> {};
     PlainTransport transport = new PlainTransport();
@@ -64,8 +64,8 @@ class ElectionBuilderTest {
 
   @Test
   @DisplayName(
-      "The builder creates a plan without initial members for a member that joins an existing"
-          + " cluster")
+      "The builder does not pass any initial members to the engine if the member joins an"
+          + " existing cluster")
   void planOfAJoiner() {
     ElectionPlan plan = plan(joining("place-4"));
 
@@ -96,7 +96,7 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName("Each setter of the builder changes its own setting and no other")
+  @DisplayName("Each builder setter changes only its own setting")
   void everySetting() {
     ElectionSettings settings =
         plan(valid()
@@ -155,7 +155,9 @@ class ElectionBuilderTest {
     }
   }
 
-  /** Builders with invalid members, each with the only error that it must report. */
+  /**
+   * Invalid member configurations, each paired with the single error that the builder must report.
+   */
   static Stream<Arguments> refusedMembers() {
     String address = "address of member 'd' is ";
     String rule = "; " + PlainTransport.RULE;
@@ -186,7 +188,7 @@ class ElectionBuilderTest {
             address + "'" + oversized + "'; expected 1 to 512 bytes of UTF-8"));
   }
 
-  /** Builders with invalid settings, each with the only error that it must report. */
+  /** Invalid settings, each paired with the single error that the builder must report. */
   static Stream<Arguments> refusedSettings() {
     String priority = "; expected 0 (a witness, which votes and never leads) to 1000000";
     String joining =
@@ -281,9 +283,7 @@ class ElectionBuilderTest {
   }
 
   @Test
-  @DisplayName(
-      "The builder requires at least one member that can lead, and exactly one way of storing"
-          + " votes")
+  @DisplayName("The builder requires at least one member that can lead, and exactly one vote store")
   void members() {
     ElectionBuilder alone = withTransport(Election.builder("a")).volatileVotes();
     assertEquals(List.of("members"), settingsOf(faults(alone)));

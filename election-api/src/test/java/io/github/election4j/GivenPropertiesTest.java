@@ -47,7 +47,7 @@ class GivenPropertiesTest {
 
   private static final List<Member> BOTH = List.of(Member.of("a", "h:1"), Member.of("b", "h:2"));
 
-  /** Each line is KEY=VALUE. */
+  /** Returns a builder that is configured from properties, each given as {@code KEY=VALUE}. */
   private static ElectionBuilder builder(String... lines) {
     Map<String, String> properties = new HashMap<>();
     for (String line : lines) {
@@ -73,7 +73,7 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "Election.builderFrom() accepts the same keys as the options file of the command-line tool")
+      "Election.builderFrom() accepts the same keys as the command-line tool's options file")
   void keys() {
     ElectionBuilder builder =
         builder(
@@ -144,8 +144,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "Like the command-line options file, builderFrom() refuses a comment after a value and trims"
-          + " white space")
+      "builderFrom() refuses a comment after a value and trims white space, as the"
+          + " command-line tool does in an options file")
   void writtenText(@TempDir Path folder) throws IOException {
     for (String state : List.of("/v # votes", "/v ; votes", "/v;votes", "/v\u00a0// votes")) {
       List<String> faults = faults(builder("id=a", "member=a=h:1", "state=" + state));
@@ -161,8 +161,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "When given a function, builderFrom() uses the first matching spelling of a key, and"
-          + " supports indexed keys as Micronaut resolves them")
+      "When given a lookup function, builderFrom() uses the first matching spelling of a"
+          + " key, and supports Micronaut-style indexed keys")
   void frameworksAsFunctions() {
     assertEquals(
         Duration.ofSeconds(20),
@@ -312,7 +312,7 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "When given a map, builderFrom() does not report the keys of a custom transport as unknown")
+      "When given a map, builderFrom() does not report a custom transport's keys as unknown")
   void keysOfTransport() {
     List<String> seen = new ArrayList<>();
     TransportProvider own =
@@ -343,8 +343,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "The property 'joining', or the properties 'expect' and 'discover', configure a member"
-          + " without a list of initial members")
+      "Setting 'joining', or both 'expect' and 'discover', configures a member without a"
+          + " list of initial members")
   void withoutList() {
     assertEquals(
         List.of(), plan(builder("id=a", "state=s", "member=a=h:1", "joining=true")).founders());
@@ -457,8 +457,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "A builder that was created from properties still applies them if the replica list is set by"
-          + " calling replicas()")
+      "A builder from builderFrom() applies its replica properties even if the replica list"
+          + " is set by calling replicas()")
   void replicaByCall() {
     ElectionPlan plan =
         plan(builder("group=web", "replica-address=h:2").replicas(() -> List.of("h:1", "h:2")));
@@ -557,8 +557,8 @@ class GivenPropertiesTest {
 
   @Test
   @DisplayName(
-      "The builder limits 'task-grace' to an hour and 'close-timeout' to 90 minutes, and its error"
-          + " messages state these limits")
+      "The builder limits 'task-grace' to an hour and 'close-timeout' to 90 minutes, and the"
+          + " error messages state these limits")
   void longGrace() {
     for (int minutes : List.of(40, 45, 60)) {
       assertEquals(
@@ -673,7 +673,7 @@ class GivenPropertiesTest {
         "[%s, ] | only entry"
       })
   @DisplayName(
-      "A list of replicas or members with wrong punctuation causes a single error, which describes"
+      "A wrongly punctuated list of replicas or members causes a single error that describes"
           + " the mistake")
   void punctuation(String form, String cause) {
     String replicas = form.formatted("127.0.0.1:1", "127.0.0.1:2");

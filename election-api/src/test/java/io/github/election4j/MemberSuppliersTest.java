@@ -106,8 +106,8 @@ class MemberSuppliersTest {
 
   @Test
   @DisplayName(
-      "MemberSuppliers.hosts() still finds a numbered or known host if its reverse DNS lookup"
-          + " returns the name of another service")
+      "MemberSuppliers.hosts() finds a numbered or previously seen host even if the host's"
+          + " reverse DNS name belongs to another service")
   void hostsWithASecondService() throws Exception {
     Names names = new Names();
     names.lead("pod-0.web", "pod-0.web.default.svc", "10.0.0.1");
@@ -125,8 +125,8 @@ class MemberSuppliersTest {
 
   @Test
   @DisplayName(
-      "MemberSuppliers.hosts() throws if the name of a host does not resolve, instead of omitting"
-          + " that host")
+      "MemberSuppliers.hosts() throws if a host name does not resolve, instead of omitting"
+          + " the host")
   void hostsWithAFailingLookup() throws Exception {
     Names names = new Names();
     names.lead("web-0.web", "web-0.web.default.svc", "10.0.0.1");

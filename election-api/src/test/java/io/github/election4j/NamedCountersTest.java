@@ -100,8 +100,7 @@ class NamedCountersTest {
 
   @Test
   @DisplayName(
-      "NamedCounters.byPath() returns each counter under its dotted path of record components,"
-          + " such as tasks.failures")
+      "NamedCounters.byPath() returns each counter under a dotted path, such as tasks.failures")
   void byPath() throws ReflectiveOperationException {
     ElectionCounters counters = each(Map.of("over-limit-x", 25L));
     Map<String, Double> expected =
@@ -209,8 +208,8 @@ class NamedCountersTest {
 
   @Test
   @DisplayName(
-      "A MemberReport that exceeds MAX_COUNTERS drops counters, but keeps its cautions and its"
-          + " reasons for ineligibility")
+      "A MemberReport that exceeds MAX_COUNTERS drops counters, but keeps the member's"
+          + " warnings and ineligibility reasons")
   void fits() {
     Map<String, Long> transport = new LinkedHashMap<>();
     for (int name = 0; name < 2 * WireLimits.MAX_COUNTERS; name++) {

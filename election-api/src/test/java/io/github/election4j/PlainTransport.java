@@ -11,9 +11,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * A transport that validates addresses with a rule that the test supplies, and cannot be opened.
- */
+/** A transport that cannot be opened. It validates addresses with a test-supplied rule. */
 record PlainTransport(Function<String, Optional<String>> rule) implements TransportProvider {
 
   static final String RULE = "expected an address that begins with place-";

@@ -20,8 +20,8 @@ import java.util.spi.ToolProvider;
 
 /**
  * Writes, compiles and installs service providers for a test, in a separate module or on a class
- * path. The builder then discovers them in the same way as a user's providers. Ordinary test
- * classes cannot serve this purpose, because they belong to the module of the API.
+ * path. The builder then discovers these providers in the same way as a user's providers. Ordinary
+ * test classes cannot serve this purpose, because they belong to the API module.
  */
 record Plugins(Path folder) {
 
@@ -36,7 +36,10 @@ record Plugins(Path folder) {
       }
       """;
 
-  /** An engine whose elections return "MEMBER over TRANSPORT" from {@code toString}. */
+  /**
+   * The source code of an engine whose {@code Election} instances return "MEMBER over TRANSPORT"
+   * from {@code toString}.
+   */
   private static final String ENGINE =
       """
       public Election start(ElectionPlan plan) {
@@ -85,8 +88,8 @@ record Plugins(Path folder) {
       "if (true) throw new IllegalStateException(\"out of order\");";
 
   /**
-   * Adds a transport provider. {@code name} is the Java expression that its {@code name()} returns.
-   * If {@code name} is empty, the provider's constructor throws.
+   * Adds a transport provider. {@code name} is the Java expression that the provider's {@code
+   * name()} method returns. If {@code name} is empty, the provider's constructor throws.
    */
   Plugins transport(String type, String name) throws IOException {
     return provider(

@@ -71,8 +71,8 @@ class PodListTest {
         "kubernetes:app in (a, b),!canary:1 | kubernetes:app in (a,b),!canary:1"
       })
   @DisplayName(
-      "A 'kubernetes:' replica list is parsed regardless of extra spaces and of the case of the"
-          + " prefix, and is never stale")
+      "A 'kubernetes:' replica list may contain extra spaces or upper case in the prefix,"
+          + " and has a staleness of zero")
   void isRead(String text, String read) {
     ReplicaList list = ReplicaList.parse(text);
     assertEquals(read, list.toString());
@@ -147,8 +147,8 @@ class PodListTest {
 
   @Test
   @DisplayName(
-      "A starting replica retries listing the Kubernetes pods if the first attempt to find its own"
-          + " address fails")
+      "If a replica cannot list the Kubernetes pods to find its own address at start-up, the"
+          + " replica retries")
   void repeatsTheFirstRequest() {
     assertEquals(
         "127.0.0.3:1 over any",

@@ -77,8 +77,8 @@ class ProvidersTest {
 
   @Test
   @DisplayName(
-      "The builder selects a transport by name even if another transport is broken, but a given"
-          + " transport instance takes precedence")
+      "The builder selects a transport by name even if another transport is broken, and a"
+          + " transport instance overrides the name")
   void byName() throws IOException {
     installThreeTransports();
     assertEquals("a over alpha", builder().transport("alpha").start().toString());
@@ -144,7 +144,8 @@ class ProvidersTest {
   }
 
   @Test
-  @DisplayName("If two engines are installed, the builder refuses to start and lists both engines")
+  @DisplayName(
+      "If two engines are installed, the builder refuses to start and the error lists both engines")
   void twoEngines() throws IOException {
     plugins.write("Another", "package plugins; public class Another extends Engine {}");
     use(
@@ -211,8 +212,8 @@ class ProvidersTest {
 
   @Test
   @DisplayName(
-      "A broken observer provider does not hide the other providers, and throws only when the"
-          + " engine uses it")
+      "A broken observer provider does not prevent other providers from loading, and throws"
+          + " only when its observe() method is called")
   void observers() throws Exception {
     plugins.observer("First", true).observer("Broken", false).observer("Second", true);
     use(

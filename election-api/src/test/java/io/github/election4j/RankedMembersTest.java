@@ -117,8 +117,8 @@ class RankedMembersTest {
   @ValueSource(ints = {2, 3, 4, 5, 7})
   @Tag("thorough")
   @DisplayName(
-      "Member.rankedEvenly() ranks every member first, and likewise second, in the same number of"
-          + " groups, plus or minus one")
+      "Member.rankedEvenly() spreads the first and second ranks evenly, so the members'"
+          + " group counts differ by at most one")
   void evenShares(int count) {
     List<Member> members = members(count);
     for (int groups = 0; groups <= 60; groups++) {

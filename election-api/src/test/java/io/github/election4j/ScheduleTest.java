@@ -103,8 +103,8 @@ class ScheduleTest {
 
   @Test
   @DisplayName(
-      "Schedule.atLeastOnceWithin() stores its time window, and is invalid with a window of zero"
-          + " or a fixed-delay schedule")
+      "Schedule.atLeastOnceWithin() stores the time window, and is invalid with a zero"
+          + " window or a fixed-delay schedule")
   void atLeastOnce() {
     Duration hour = Duration.ofHours(1);
     Schedule hourly = Schedule.every(hour);

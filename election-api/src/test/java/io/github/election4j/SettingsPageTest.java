@@ -32,13 +32,16 @@ class SettingsPageTest {
 
   private static final Path PAGE = Path.of("..", "module-info-docs", "reference/settings.md");
 
-  /** Maps a component of the settings records to its name in the builder, where the two differ. */
+  /**
+   * Maps a settings record's component name to the builder's method name, where the two names
+   * differ.
+   */
   private static final Map<String, String> BUILDER_NAMES =
       Map.of("promise", "lease", "onShutdown", "handOverOnShutdown");
 
   /**
-   * Matches a row of the settings table. Captures the key, and captures the default if the default
-   * is a single value.
+   * Matches a row of the settings table. Group 1 is the key, and group 2 is the default if the
+   * default is a single value.
    */
   private static final Pattern ROW =
       Pattern.compile("^\\| `([a-z-]+)` \\|[^|]*\\| (?:`([^`]*)` \\|)?", Pattern.MULTILINE);
@@ -80,8 +83,8 @@ class SettingsPageTest {
     String text = Files.readString(PAGE);
     Set<String> missing = new TreeSet<>();
     for (Method method : ElectionBuilder.class.getDeclaredMethods()) {
-      // wording() is exempt, because only the Spring Boot starter calls it and it is hidden from
-      // the Javadoc.
+      // wording() is exempt: it is hidden from the Javadoc, and only the Spring Boot starter calls
+      // it.
       boolean offered =
           Modifier.isPublic(method.getModifiers())
               && !method.isSynthetic()

@@ -52,8 +52,8 @@ class SettingsRulesTest {
   }
 
   /**
-   * Each case consists of an {@code ElectionSettings} value and the names of the settings that must
-   * be refused in it.
+   * Each test case consists of an {@code ElectionSettings} value and the names of its invalid
+   * settings.
    */
   static Stream<Arguments> rules() {
     Duration ages = Duration.ofSeconds(Long.MAX_VALUE);
@@ -67,14 +67,15 @@ class SettingsRulesTest {
         arguments(
             DEFAULTS.withTiming(timing(250, 500, 600, 100)).withLease(lease(500, 0)), "lease"),
         arguments(DEFAULTS.withTiming(timing(76, 150, 300, 100)), "heartbeatInterval lease"),
-        // The minimum election timeout must be below the maximum, and at least the RPC timeout.
+        // The minimum election timeout must be below the maximum election timeout, and must not be
+        // shorter than the RPC timeout.
         arguments(DEFAULTS.withTiming(timing(50, 150, 151, 100)), ""),
         arguments(DEFAULTS.withTiming(timing(50, 150, 150, 100)), "maxElectionTimeout"),
         arguments(DEFAULTS.withTiming(timing(50, 300, 150, 100)), "maxElectionTimeout"),
         arguments(DEFAULTS.withTiming(timing(50, 150, 300, 150)), ""),
         arguments(DEFAULTS.withTiming(timing(50, 150, 300, 151)), "rpcTimeout"),
-        // The lease promise must not exceed the shortest election timeout (design, section 4), and
-        // the lease must outlast two heartbeat intervals.
+        // The configured lease duration must not exceed the minimum election timeout (design,
+        // section 4), and the lease must outlast two heartbeat intervals.
         arguments(DEFAULTS.withLease(lease(151, 0.1)), "lease"),
         arguments(DEFAULTS.withLease(lease(100, 0)), "lease"),
         arguments(DEFAULTS.withLease(lease(101, 0)), ""),
@@ -143,7 +144,7 @@ class SettingsRulesTest {
 
   @Test
   @DisplayName(
-      "Configuration errors print durations in the format of the command line, such as 150ms or 2s")
+      "Configuration errors print durations in the command-line format, such as 150ms or 2s")
   void durationsAreReadable() {
     assertEquals("0ms", Faults.show(Duration.ZERO));
     assertEquals("150ms", Faults.show(Duration.ofMillis(150)));

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Sets each key in the table of settings to a value other than its default. The test generates the
- * spellings of the keys itself, because {@code Spellings} is under test.
+ * Tests each key in the settings table by setting it to a non-default value. The test generates the
+ * alternative spellings without {@code Spellings}, because that class is under test.
  */
 @DisplayName("Alternative spellings of property keys")
 class SpelledKeysTest {
@@ -42,8 +42,8 @@ class SpelledKeysTest {
       Map.of("id", "a", "member", "a=h:1", "state", "s");
 
   /**
-   * The value to set for each setting. A value is looked up by the setting's key and then by its
-   * placeholder, so that most new settings need no entry.
+   * The test value for each setting. The lookup tries the setting's key first and its placeholder
+   * (such as {@code TIME}) second, so most new settings do not need an entry here.
    */
   private static final Map<String, String> VALUES =
       Map.ofEntries(
@@ -125,7 +125,7 @@ class SpelledKeysTest {
     }
   }
 
-  /** Splits the key, and each alternative name of its setting, into lower-case words. */
+  /** Splits the key and the setting's alternative names into lower-case words. */
   private static List<List<String>> names(String key) {
     return Stream.concat(Stream.of(key), Settings.named(key).orElseThrow().otherNames().stream())
         .map(name -> Stream.of(name.split("-|(?=[A-Z])")).map(SpelledKeysTest::lower).toList())
@@ -174,8 +174,9 @@ class SpelledKeysTest {
   }
 
   /**
-   * Returns a description of everything that the engine receives, or else the configuration errors.
-   * The quoted spelling of the key is removed, so that outcomes can be compared.
+   * Returns a description of everything that the engine receives, or the configuration errors if
+   * there are any. The quoted key is removed, so that the results for different spellings can be
+   * compared.
    */
   private static String outcome(
       String key, Optional<String> spelling, Function<Map<String, String>, ElectionBuilder> form) {

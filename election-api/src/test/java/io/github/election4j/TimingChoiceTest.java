@@ -67,8 +67,8 @@ class TimingChoiceTest {
           election=900-1800 heartbeat=120 preset=SHARED   | 120 900 1800 900 900
           """)
   @DisplayName(
-      "The builder applies explicit timing settings regardless of their order, and derives the"
-          + " remaining durations from them")
+      "The builder applies explicit timing settings in any order, and derives the remaining"
+          + " durations from the explicit settings")
   void followed(String set, String expected) {
     ElectionSettings settings = builder(set).settings();
     Timing timing = settings.timing();
@@ -101,8 +101,8 @@ class TimingChoiceTest {
   @ParameterizedTest
   @CsvSource({"0", "3600001", "9223372036854775807"})
   @DisplayName(
-      "An out-of-range heartbeat interval causes exactly one error, because no other duration is"
-          + " derived from it")
+      "An out-of-range heartbeat interval causes exactly one error, because other durations"
+          + " are not derived from the invalid value")
   void absurd(String millis) {
     assertEquals(
         List.of("heartbeatInterval"),
@@ -124,8 +124,8 @@ class TimingChoiceTest {
 
   @Test
   @DisplayName(
-      "If the heartbeat interval is too long for valid timeouts to be derived from it, the first"
-          + " error refers to the heartbeat interval")
+      "If the heartbeat interval is too long to derive valid timeouts, the first error"
+          + " refers to the heartbeat interval")
   void tooLongToFollow() {
     assertEquals(
         "heartbeatInterval is 3600s; expected at most half of minElectionTimeout (1800s), so that"

@@ -71,7 +71,8 @@ class ValuesTest {
 
   @Test
   @DisplayName(
-      "The ElectionCounters records copy their maps, and order the entries by enum constant")
+      "The ElectionCounters records copy the maps that they are given, and order the entries"
+          + " by enum constant")
   void counters() {
     Map<Refusal, Long> refused = new HashMap<>(Map.of(Refusal.IMPLAUSIBLE, 1L));
     refused.put(Refusal.NO_MEMBER, 2L);
@@ -144,7 +145,7 @@ class ValuesTest {
     }
     try (ObjectInputStream in =
         new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
-      @SuppressWarnings("unchecked") // The copy has the type of the original.
+      @SuppressWarnings("unchecked") // The deserialized copy has the same type as the original.
       T copy = (T) in.readObject();
       return copy;
     }

@@ -46,8 +46,8 @@ class ReplicaListTest {
 
   @Test
   @DisplayName(
-      "A replica list that is a single DNS name contains all addresses of that name, and may be 70"
-          + " s out of date because of DNS caches")
+      "A replica list given as a single DNS name contains all of the name's addresses, and"
+          + " may be 70 s out of date because of DNS caches")
   void name() {
     ReplicaList list = ReplicaList.parse("localhost:7400");
 
@@ -104,8 +104,8 @@ class ReplicaListTest {
 
   @Test
   @DisplayName(
-      "A replica list distinguishes subdomains of localhost, because they may be different"
-          + " containers")
+      "A replica list treats subdomains of localhost as distinct hosts, because the"
+          + " subdomains may be different containers")
   void belowLocalhost() {
     ReplicaList list = ReplicaList.parse("a.localhost:1,b.localhost:2");
 
@@ -115,8 +115,8 @@ class ReplicaListTest {
 
   @Test
   @DisplayName(
-      "The member ids of a fixed replica list are derived from the addresses as written, for"
-          + " compatibility with previews 4 to 6")
+      "A fixed replica list derives member ids from the addresses as written, for"
+          + " compatibility with preview releases 4 to 6")
   void releasedIds() {
     assertEquals(
         List.of("1-:17501-5cf2d03d", "app3.:1"),
@@ -141,8 +141,8 @@ class ReplicaListTest {
     "app3.example, app3.example"
   })
   @DisplayName(
-      "ReplicaList.spell() maps another spelling of an address, or a host without a port, to the"
-          + " only matching entry of a fixed list")
+      "ReplicaList.spell() returns the only list entry that matches a differently spelled"
+          + " address or a host without a port")
   void spellings(String given, String listed) {
     assertEquals(
         listed,

@@ -39,8 +39,8 @@ class ServedHandlerTest {
 
   @Test
   @DisplayName(
-      "ServedHandler passes requests to the handler only between the calls of serve() and close(),"
-          + " and refuses them otherwise")
+      "ServedHandler passes requests to the handler after serve() and until close(), and"
+          + " refuses requests at any other time")
   void fromServeToClose() throws Exception {
     assertRefused("this member is still starting");
     served.serve((request, origin) -> REPLY);

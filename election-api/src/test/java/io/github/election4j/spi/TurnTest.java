@@ -20,14 +20,14 @@ class TurnTest {
 
   private final List<String> done = new ArrayList<>();
 
-  // The tests reuse one object, because Turn.atEnd() only merges actions that are equal.
+  // The tests reuse one Runnable, because Turn.atEnd() merges actions only if they are equal.
   @SuppressWarnings("UnnecessaryLambda")
   private final Runnable last = () -> done.add("last");
 
   @Test
   @DisplayName(
-      "An action that is passed to Turn.atEnd() runs once when the outer Turn.take() ends, even if"
-          + " a nested call adds it again")
+      "An action passed to Turn.atEnd() runs once when the outermost Turn.take() ends, even"
+          + " if a nested call adds the action again")
   void atEnd() {
     int single = 0;
     long begun = System.nanoTime();
@@ -41,8 +41,8 @@ class TurnTest {
           });
       single += done.equals(List.of("work", "last")) ? 1 : 0;
     }
-    // If Turn.take() runs for longer than MAX_NANOS, as on a cold or busy machine, the action also
-    // runs early.
+    // If Turn.take() runs for longer than MAX_NANOS, as on a cold or busy machine, the action runs
+    // one extra time before Turn.take() ends.
     long longTurns = (System.nanoTime() - begun) / Turn.MAX_NANOS;
     assertTrue(
         single >= TURNS - longTurns, "%d single ends, %d long turns".formatted(single, longTurns));

@@ -39,8 +39,8 @@ public final class Allocation {
   }
 
   /**
-   * Returns the number of bytes that the calling thread has allocated since its start. The call
-   * itself allocates nothing.
+   * Returns the number of bytes that the calling thread has allocated since it started. This method
+   * does not allocate any memory.
    */
   public static long soFar() {
     try {
@@ -51,8 +51,8 @@ public final class Allocation {
   }
 
   /**
-   * Runs the action several times, and returns the fewest bytes that a run allocated. The first
-   * runs serve as a warm-up.
+   * Runs the action several times, and returns the smallest number of bytes that any run allocated.
+   * The first runs serve as a warm-up.
    */
   public static long of(Runnable action) {
     long least = Long.MAX_VALUE;

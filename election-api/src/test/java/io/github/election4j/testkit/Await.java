@@ -11,27 +11,27 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Polls for a condition that other threads or processes make true without sending a signal. */
+/** Polls for a condition that another thread or process makes true without notifying the test. */
 public final class Await {
 
   /**
-   * The timeout of {@link #until}. It is so long that only a broken program reaches it, even on a
-   * busy machine.
+   * The timeout of {@link #until}. The value is so generous that it expires only if the code under
+   * test is broken, even on a busy machine.
    */
   public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final long POLL_NANOS = 1_000_000;
 
   /**
-   * The maximum polling interval. The interval grows during a long wait, to leave the processors to
-   * the code under test.
+   * The maximum polling interval. The interval grows during a long wait, to leave processor time
+   * for the code under test.
    */
   private static final long MAX_POLL_NANOS = 5_000_000;
 
   private Await() {}
 
   /**
-   * Returns when a condition holds, and fails the test after {@link #TIMEOUT}.
+   * Waits until a condition holds, or fails the test after {@link #TIMEOUT}.
    *
    * @param what describes the condition in the failure message
    * @param condition is evaluated every few milliseconds
@@ -41,7 +41,7 @@ public final class Await {
   }
 
   /**
-   * Returns when a condition holds, and fails the test after {@link #TIMEOUT}.
+   * Waits until a condition holds, or fails the test after {@link #TIMEOUT}.
    *
    * @param what describes the condition in the failure message
    * @param condition is evaluated every few milliseconds
@@ -62,7 +62,7 @@ public final class Await {
   }
 
   /**
-   * Checks that a condition holds for the given time, and fails the test as soon as it does not.
+   * Checks that a condition holds for the given time, and fails the test as soon as the condition is false.
    *
    * @param time how long to check
    * @param what describes the condition in the failure message

@@ -41,8 +41,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The contract of {@link ByteTransport}. Add the test-jar of {@code election-api} with scope {@code
- * test}, extend this class, and implement its two abstract methods. The network of these tests must
- * not lose messages, unless the transport resends them.
+ * test}, extend this class, and implement its two abstract methods. The test network must not lose messages, unless the transport resends lost messages.
  *
  * <pre>{@code
  * class PigeonTransportTest extends ByteTransportContract {
@@ -61,10 +60,10 @@ public abstract class ByteTransportContract {
   private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
 
   /**
-   * Creates the transport as another process would. All instances must reach each other.
+   * Creates a new transport instance, as a separate process would. All instances must be able to reach each other.
    *
    * @return a new instance
-   * @throws Exception if it cannot be created
+   * @throws Exception if the transport cannot be created
    */
   protected abstract ByteTransport newTransport() throws Exception;
 
@@ -115,8 +114,8 @@ public abstract class ByteTransportContract {
   }
 
   /**
-   * Calls the transport on a virtual thread, as the library does. The result is null if no reply
-   * arrived.
+   * Calls the transport on a virtual thread, as the library does. The future's value is null if no
+   * reply arrived.
    */
   private static Future<byte[]> call(
       ByteTransport caller, String address, byte[] request, Duration timeout) {
@@ -144,7 +143,7 @@ public abstract class ByteTransportContract {
 
   @Test
   @DisplayName(
-      "A ByteTransport has a lower-case name, and all its instances report the same name and"
+      "A ByteTransport has a lower-case name, and all instances report the same name and"
           + " maximum message size")
   void declarations() throws Exception {
     ByteTransport transport = newTransport();
@@ -276,8 +275,7 @@ public abstract class ByteTransportContract {
 
   @Test
   @DisplayName(
-      "Two elections can share a ByteTransport address, and each election receives only the"
-          + " requests for its own group")
+      "Two groups can share a ByteTransport address, and each group receives only its own requests")
   void electionsShareAnAddress() throws Exception {
     Member shared = Member.of("a", freshAddress());
     Map<String, TransportHarness.ScriptedHandler> handlers = new TreeMap<>();

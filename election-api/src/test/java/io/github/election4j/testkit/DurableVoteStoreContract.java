@@ -18,16 +18,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The whole contract of {@link VoteStore} and {@link VoteStoreProvider}, for durable stores. Extend
+ * The complete contract test for {@link VoteStore} and {@link VoteStoreProvider}, for use with durable stores. Extend
  * this class and implement {@link #provider} and {@link #damage}.
  *
- * <p>These tests cannot prove that a record survives a crash of the machine. Make sure that your
- * medium confirms a write only when the write is durable.
+ * <p>These tests cannot prove that a record survives a machine crash. Make sure that your storage confirms a write only when the write is durable.
  */
 public abstract class DurableVoteStoreContract extends VoteStoreContract {
 
   /**
-   * Returns the provider of the store under test. Within one test, the provider must always open
+   * Returns the provider for the store under test. Within one test, the provider must always open
    * the same store.
    *
    * @return a provider
@@ -35,7 +34,7 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
   protected abstract VoteStoreProvider provider();
 
   /**
-   * Makes the saved record unreadable, as a broken medium would. Called while no store is open.
+   * Makes the saved record unreadable, as a disk fault would. This method is called while no store is open.
    *
    * @throws IOException if the record cannot be damaged
    */
@@ -47,7 +46,7 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
   }
 
   @Test
-  @DisplayName("A durable vote store returns the saved record after it is reopened")
+  @DisplayName("A durable vote store still returns the saved record after the store is reopened")
   void savedRecordsLast() throws Exception {
     for (VoteRecord record : shapes()) {
       try (VoteStore store = open()) {
@@ -102,8 +101,8 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
 
   @Test
   @DisplayName(
-      "A vote store that is already open cannot be opened again, and remains usable after the"
-          + " attempt")
+      "A vote store that is already open cannot be opened again, and remains usable after"
+          + " the failed attempt")
   void openStoreIsExclusive() throws Exception {
     try (VoteStore store = open()) {
       store.save(record(1, "b"));
@@ -150,8 +149,8 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
 
   @Test
   @DisplayName(
-      "Opening a vote store for another group either fails with an error that contains both group"
-          + " names, or yields a separate record")
+      "Opening a vote store for another group either fails with an error that contains both"
+          + " group names, or opens a separate record")
   void groupsAreSeparate() throws Exception {
     try (VoteStore store = open()) {
       store.save(record(1, "b"));

@@ -16,19 +16,24 @@ import java.util.stream.Stream;
 /**
  * Provides loopback ports that a test can bind later, and bind again after it restarts a member.
  *
- * <p>Until a port is bound, any process could take it. The ports therefore lie below the range that
+ * <p>Any other process could take a port before the test binds it. The ports therefore lie below the range that
  * the operating system uses for outgoing connections and for port 0. Each JVM also reserves its own
  * block of ports, and cycles through that block.
  */
 public final class FreePorts {
 
-  /** The lowest port of all blocks. The command {@code election demo} uses only lower ports. */
+  /**
+   * The lowest port that this class uses. All ports of {@code election demo} are below this port.
+   */
   public static final int MIN_PORT = 16_000;
 
   private static final int BLOCK_SIZE = 1_000;
   private static final int BLOCKS = 16;
 
-  /** Listens on the first port of the block until this JVM ends, so other JVMs skip the block. */
+  /**
+   * Listens on the first port of this JVM's block of ports until the JVM exits, so that other JVMs
+   * skip the block.
+   */
   private static final ServerSocket RESERVATION = reserveBlock();
 
   private static final AtomicInteger TAKEN = new AtomicInteger();
@@ -36,7 +41,8 @@ public final class FreePorts {
   private FreePorts() {}
 
   /**
-   * Returns a port on which nothing listens. A port is reused only after about 1,000 other ports.
+   * Returns a port that is not in use. The same port is returned again only after about 1,000 other
+   * ports.
    */
   public static int next() {
     for (int attempt = 1; attempt < BLOCK_SIZE; attempt++) {
@@ -55,7 +61,7 @@ public final class FreePorts {
     return Stream.generate(FreePorts::next).limit(count).toList();
   }
 
-  /** Returns {@code 127.0.0.1:PORT}. */
+  /** Returns a free loopback address in the form {@code 127.0.0.1:PORT}. */
   public static String nextAddress() {
     return "127.0.0.1:" + next();
   }
@@ -71,7 +77,7 @@ public final class FreePorts {
       try {
         return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
       } catch (IOException reservedByAnother) {
-        // The loop tries the next block.
+        // Another process uses this port, so try the next block.
       }
     }
     throw new IllegalStateException(
@@ -79,9 +85,9 @@ public final class FreePorts {
   }
 
   /**
-   * Binds a probe socket, but does not listen on it. A process that another test starts at this
-   * moment briefly inherits the socket, and an inherited listening socket would prevent the test
-   * from binding the port.
+   * Returns whether a probe socket can be bound to the port. The socket does not listen, because a
+   * process that another test starts at this moment briefly inherits the socket, and an inherited
+   * listening socket would prevent the test from binding the port.
    */
   private static boolean isFree(int port) {
     try (Socket probe = new Socket()) {

@@ -68,7 +68,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
     }
   }
 
-  /** A handler that collects requests to answer later. */
+  /** A handler that stores each request's {@code Answer}, so that the test can reply later. */
   private static final class KeptAnswers implements RequestHandler {
     private final LinkedBlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
 
@@ -108,7 +108,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
 
   @Test
   @DisplayName(
-      "A request that is passed to NonBlockingTransport.send() arrives unchanged, and its reply is"
+      "A request passed to NonBlockingTransport.send() arrives unchanged, and the reply is"
           + " delivered exactly once")
   void replyIsToldOnce() throws Exception {
     Peer answerer = serve("a");
@@ -145,7 +145,8 @@ public abstract class NonBlockingTransportContract extends TransportContract {
       unanswered.add(send(caller, silent.member(), heartbeat(round), LONG));
       failed.add(send(caller, nobody, heartbeat(round), SHORT));
     }
-    // A single thread has sent all 100 requests while the peer is still blocked.
+    // This thread has sent all 100 requests although the peer is still blocked, so send() has not
+    // waited for a reply.
     assertEquals(1, gate.getCount());
     gate.countDown();
     for (int round = 0; round < 100; round++) {
@@ -302,8 +303,8 @@ public abstract class NonBlockingTransportContract extends TransportContract {
 
   @Test
   @DisplayName(
-      "A request handler may answer a request later and from any thread, and only its first answer"
-          + " is sent")
+      "A request handler may answer a request later and from any thread, and only the first"
+          + " answer is sent")
   void answerIsGivenOnce() throws Exception {
     Peer caller = serve("a");
     nonBlocking(caller.transport());
@@ -367,8 +368,8 @@ public abstract class NonBlockingTransportContract extends TransportContract {
     Member member = Member.of("kept", freshAddress());
     Transport answerer = open(new TransportContext(GROUP, member, 1));
     answerer.serve(kept);
-    // This first request opens the connection, because the shorter timeout of the next request may
-    // be too short for connecting.
+    // Open the connection with a first request, because the next request's shorter timeout may not
+    // leave enough time to connect.
     Told first = send(caller, member, heartbeat(0), LONG);
     kept.next().reply(granted(heartbeat(0)));
     assertEquals(0, first.awaitRound());

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A certificate authority for tests of TLS. Issuing a certificate takes about a millisecond, and by
+ * A certificate authority for TLS tests. Issuing a certificate takes about a millisecond, and by
  * default the certificate is valid for an hour. All methods are thread-safe.
  *
  * @since 0.1
@@ -52,7 +52,7 @@ public final class TestAuthority {
    */
   public record Validity(long from, long to) {
 
-    /** From an hour ago to an hour from now. */
+    /** A validity period that began an hour ago and ends an hour from now. */
     public static final Validity NOW = new Validity(-3_600, 3_600);
   }
 
@@ -66,7 +66,7 @@ public final class TestAuthority {
   public record Issued(X509Certificate certificate, PrivateKey key) {
 
     /**
-     * Returns the certificate as text.
+     * Returns the PEM encoding of the certificate.
      *
      * @return the certificate in PEM format
      * @throws GeneralSecurityException never for certificates of this class
@@ -76,7 +76,7 @@ public final class TestAuthority {
     }
 
     /**
-     * Returns the private key as text.
+     * Returns the PEM encoding of the private key.
      *
      * @return the PKCS#8 key in PEM format
      */
@@ -106,11 +106,11 @@ public final class TestAuthority {
   }
 
   /**
-   * Creates an authority with a new key.
+   * Creates a certificate authority with a new key.
    *
-   * @param name its common name
+   * @param name the authority's common name
    * @return the authority
-   * @throws GeneralSecurityException if this Java runtime has no elliptic curves
+   * @throws GeneralSecurityException if this Java runtime does not support elliptic curves
    */
   public static TestAuthority named(String name) throws GeneralSecurityException {
     KeyPair keys = newKeys();
@@ -126,7 +126,7 @@ public final class TestAuthority {
    * @param file the file to write or replace
    * @param authorities the trusted authorities
    * @return the file
-   * @throws IOException if it cannot be written
+   * @throws IOException if the file cannot be written
    * @throws GeneralSecurityException never for certificates of this class
    */
   public static Path trust(Path file, TestAuthority... authorities)
@@ -141,10 +141,10 @@ public final class TestAuthority {
   /**
    * Issues a certificate.
    *
-   * @param validity its validity
-   * @param names the subject's alternative names: URIs if they have a colon, else DNS names
+   * @param validity the certificate's validity period
+   * @param names the subject alternative names; a name with a colon is a URI, and any other name is a DNS name
    * @return the certificate and a new key
-   * @throws GeneralSecurityException if this Java runtime has no elliptic curves
+   * @throws GeneralSecurityException if this Java runtime does not support elliptic curves
    */
   public Issued issue(Validity validity, String... names) throws GeneralSecurityException {
     return issue(validity, List.of(names), false);
@@ -153,9 +153,9 @@ public final class TestAuthority {
   /**
    * Issues a valid certificate that only a server can use.
    *
-   * @param names the subject's alternative names: URIs if they have a colon, else DNS names
+   * @param names the subject alternative names; a name with a colon is a URI, and any other name is a DNS name
    * @return the certificate and a new key
-   * @throws GeneralSecurityException if this Java runtime has no elliptic curves
+   * @throws GeneralSecurityException if this Java runtime does not support elliptic curves
    */
   public Issued issueForServers(String... names) throws GeneralSecurityException {
     return issue(Validity.NOW, List.of(names), true);
@@ -173,9 +173,9 @@ public final class TestAuthority {
   /**
    * Issues a valid certificate.
    *
-   * @param names the subject's alternative names: URIs if they have a colon, else DNS names
+   * @param names the subject alternative names; a name with a colon is a URI, and any other name is a DNS name
    * @return the certificate and a new key
-   * @throws GeneralSecurityException if this Java runtime has no elliptic curves
+   * @throws GeneralSecurityException if this Java runtime does not support elliptic curves
    */
   public Issued issue(String... names) throws GeneralSecurityException {
     return issue(Validity.NOW, names);

@@ -16,7 +16,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Counts the platform threads that many elections use. No other test may run at the same time. */
+/**
+ * Counts the platform threads that a large number of {@code Election} instances use. No other test
+ * may run at the same time.
+ */
 public final class ThreadGrowth {
 
   public static final int ELECTIONS = 1_000;
@@ -24,17 +27,18 @@ public final class ThreadGrowth {
   private static final int MAX_AT_REST = 10;
 
   /**
-   * The limit for the number of added threads during the start. It is far above the usual peak,
-   * because more threads are started while others wait for a processor.
+   * The maximum number of additional threads while the {@code Election} instances start. The limit
+   * is far above the usual peak, because extra threads are started while existing threads wait for
+   * a processor.
    */
   private static final int MAX_AT_PEAK = ELECTIONS / 4;
 
   private ThreadGrowth() {}
 
   /**
-   * Starts {@link #ELECTIONS} single-member elections, waits until all members lead and {@code
-   * served} is true, and closes the elections. Fails if the number of threads grows with the number
-   * of elections.
+   * Starts {@link #ELECTIONS} single-member {@code Election} instances, waits until every member is
+   * a leader and {@code served} is true, and closes the instances. Fails if the number of threads
+   * grows with the number of instances.
    */
   public static void assertBounded(
       UnaryOperator<ElectionBuilder> describe, BooleanSupplier served) {
@@ -74,8 +78,8 @@ public final class ThreadGrowth {
   }
 
   /**
-   * Counts only the library's threads, because the number of carrier threads depends on the number
-   * of processors.
+   * Returns the number of threads that belong to the library. Carrier threads are not counted,
+   * because their number depends on the number of processors.
    */
   private static int threads() {
     ThreadGroup root = Thread.currentThread().getThreadGroup();

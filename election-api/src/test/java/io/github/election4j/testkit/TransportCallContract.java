@@ -157,7 +157,8 @@ public abstract class TransportCallContract extends TransportCloseContract {
 
   @Test
   @DisplayName(
-      "A transport supports many pending calls, and invokes the handler concurrently for them")
+      "A transport supports many pending calls, and invokes the handler for these calls"
+          + " concurrently")
   void manyCallsInParallel() throws Exception {
     int calls = 64;
     CountDownLatch all = gate(calls);

@@ -59,7 +59,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("A call that races with the closing of its transport does not hang")
+  @DisplayName("A transport call does not hang if the transport is closed concurrently")
   void callsRaceWithClose() throws Exception {
     Peer answerer = serve("a");
     for (int attempt = 0; attempt < 20; attempt++) {
@@ -219,7 +219,7 @@ public abstract class TransportCloseContract extends TransportHarness {
   }
 
   @Test
-  @DisplayName("All threads of a transport end when it is closed")
+  @DisplayName("Closing a transport terminates all of the transport's threads")
   void allThreadsEnd() throws Exception {
     List<Peer> peers = List.of(serve("a"), serve("b"), serve("c"));
     for (Peer from : peers) {

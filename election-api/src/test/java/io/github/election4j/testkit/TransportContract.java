@@ -26,17 +26,15 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The contract of {@link Transport}, {@link io.github.election4j.spi.TransportProvider} and, on the
- * transport's side, {@link io.github.election4j.spi.RequestHandler}: a test for each sentence of
- * their documentation.
+ * transport's side, {@link io.github.election4j.spi.RequestHandler}. This class has a test for each statement in the Javadoc of these interfaces.
  *
  * <p>For a {@link io.github.election4j.spi.ByteTransport}, use {@link ByteTransportContract}
  * instead.
  *
- * <p>To check that an election can run on your transport, add the test-jar of {@code election-api}
+ * <p>To check that a cluster can run on your transport, add the test-jar of {@code election-api}
  * with scope {@code test}, extend this class, and implement the abstract methods of {@link
  * TransportHarness}. All tests must pass; do not override or disable any. A transport may lose,
- * delay, duplicate and reorder messages when its network does. But the network of these tests must
- * work: the tests expect an answer to every call that they do not block on purpose.
+ * delay, duplicate and reorder messages when its network does. However, the test network must be reliable: the tests expect an answer to every call that is not blocked on purpose.
  *
  * <pre>{@code
  * class PigeonTransportTest extends TransportContract {
@@ -55,7 +53,7 @@ import org.junit.jupiter.api.Test;
  * <ul>
  *   <li>The address is not free when {@code close} returns: {@code close} does not wait for a
  *       receiving thread.
- *   <li>A call that races with the close does not end: {@code call} must register the call before
+ *   <li>A call that races with {@code close} never returns: {@code call} must register the call before
  *       it checks whether the transport is closed.
  *   <li>A call without an answer outlasts its timeout: the timeout covers only part of the call.
  *   <li>A late reply is mistaken for the reply to another call: replies are matched by order
@@ -65,7 +63,7 @@ import org.junit.jupiter.api.Test;
 public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
-  @DisplayName("The test class of a NonBlockingTransport must extend NonBlockingTransportContract")
+  @DisplayName("The test class for a NonBlockingTransport must extend NonBlockingTransportContract")
   void keepsTheContractOfItsKind() throws Exception {
     boolean sends = serve("a").transport() instanceof NonBlockingTransport;
     assertEquals(sends, this instanceof NonBlockingTransportContract);
@@ -204,8 +202,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "When a peer closes its connection, a transport that supports CONNECTION_ENDED invokes"
-          + " suspect() with that value")
+      "When a peer closes its connection, a transport that can detect this invokes suspect()"
+          + " with CONNECTION_ENDED")
   void endedConnectionIsEvidence() throws Exception {
     Peer watcher = serve("a");
     Peer dying = serve("b");
@@ -217,8 +215,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "When a peer refuses a connection, a transport that supports CONNECT_REFUSED invokes"
-          + " suspect() with that value")
+      "When a peer refuses a connection, a transport that can detect this invokes suspect()"
+          + " with CONNECT_REFUSED")
   void refusedConnectIsEvidence() throws Exception {
     Peer watcher = serve("a");
     Member nobody = Member.of("b", freshAddress());
@@ -230,7 +228,7 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "When a known peer refuses connections, a transport that supports CONNECT_REFUSED invokes"
+      "When a known peer refuses connections, a transport that can detect this invokes"
           + " refused() with the peer's incarnation number")
   void refusalNamesTheStart() throws Exception {
     Peer watcher = serve("a");
@@ -252,8 +250,8 @@ public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName(
-      "When a peer has restarted, a transport that supports NEW_INCARNATION invokes suspect() with"
-          + " that value")
+      "When a peer has restarted, a transport that can detect this invokes suspect() with"
+          + " NEW_INCARNATION")
   void newIncarnationIsEvidence() throws Exception {
     Peer watcher = serve("a");
     Peer before = serve("b");

@@ -39,8 +39,8 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class TransportEnvelopeContract extends TransportRepetitionContract {
   /**
-   * The arguments of one call of {@link RequestHandler#exchange}, and the future with which the
-   * test replies.
+   * The arguments of one {@link RequestHandler#exchange} call, and the future that the test
+   * completes to reply.
    */
   private record Arrival(
       Envelope request, RequestHandler.Origin origin, CompletableFuture<Envelope> reply) {}
@@ -105,8 +105,8 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
   }
 
   /**
-   * Waits until the envelope reaches the handler. If the exchange ends before then, the test fails
-   * with the outcome of the exchange.
+   * Waits until the envelope reaches the handler. If the exchange completes first, the test fails
+   * and reports the result of the exchange.
    */
   private Arrival arrivalOf(Future<Envelope> reply) throws Exception {
     Await.until("the envelope has arrived or failed", () -> !arrivals.isEmpty() || reply.isDone());
@@ -124,8 +124,8 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
 
   /**
    * Asserts that the exchange fails with an exception other than {@code
-   * UnsupportedOperationException}. That exception means that the peer does not support envelopes,
-   * and a leader does not wait for such a peer.
+   * UnsupportedOperationException}. An {@code UnsupportedOperationException} would mean that the
+   * peer does not support envelopes, and a leader does not wait for such a peer.
    */
   private static void assertFailsButIsSupported(Future<Envelope> reply) {
     Throwable cause = assertThrows(ExecutionException.class, () -> get(reply)).getCause();
@@ -134,7 +134,7 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
 
   @Test
   @DisplayName(
-      "EnvelopeTransport.exchange() delivers an Envelope of any permitted size and its reply"
+      "EnvelopeTransport.exchange() delivers envelopes and replies of any permitted size"
           + " unchanged, and identifies the caller")
   void envelopeArrives() throws Exception {
     EnvelopeTransport caller = serveCaller();

@@ -63,19 +63,20 @@ public abstract class TransportHarness {
   /** How long a test waits for an expected event: long enough for a slow machine. */
   protected static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** The timeout of a call that should be answered. */
+  /** The timeout for a call that is expected to succeed. */
   protected static final Duration LONG = Duration.ofSeconds(20);
 
-  /** The timeout of a call that should fail, or that the test repeats. */
+  /** The timeout for a call that is expected to fail, or that the test retries. */
   protected static final Duration SHORT = Duration.ofMillis(250);
 
   /**
-   * The timeout of a call whose request must arrive before the call fails. The value is long enough
-   * that the timeout does not expire if the machine stalls before the request is sent.
+   * The timeout for a call that is expected to fail, but only after its request has arrived. The
+   * value is long enough that the timeout does not expire if the machine stalls before the request
+   * is sent.
    */
   static final Duration OUTLASTS_STALL = Duration.ofSeconds(6);
 
-  /** The group to which the members in these tests belong by default. */
+  /** The default group of the members in these tests. */
   protected static final String GROUP = "transport-contract";
 
   private final Queue<Transport> opened = new ConcurrentLinkedQueue<>();
@@ -84,7 +85,7 @@ public abstract class TransportHarness {
 
   /**
    * Returns the provider of the transport under test. A test may call this method several times,
-   * and all transports that the providers open must reach each other.
+   * and all transports that the providers open must be able to reach each other.
    *
    * @return the provider
    */
@@ -106,8 +107,7 @@ public abstract class TransportHarness {
   protected abstract String malformedAddress();
 
   /**
-   * Returns the kinds of {@link Evidence} for a failed peer that the transport reports. The tests
-   * provoke each of these kinds and wait until it is reported. They fail if the transport reports
+   * Returns the kinds of {@link Evidence} that the transport reports for a failed peer. The tests trigger each of these kinds and wait until the transport reports it. The tests fail if the transport reports
    * any other kind.
    *
    * @return any of the kinds; empty if the transport reports nothing
@@ -125,8 +125,7 @@ public abstract class TransportHarness {
   protected abstract Collection<String> liveThreads();
 
   /**
-   * Returns the identity that a handler sees for a calling member, with the transport as the
-   * subclass configures it.
+   * Returns the identity that the transport, as configured by the subclass, passes to a handler for a calling member.
    *
    * @param memberId the id of the calling member
    * @return what {@link RequestHandler.Origin#speaker()} must return; by default the id that the
@@ -137,9 +136,7 @@ public abstract class TransportHarness {
   }
 
   /**
-   * Returns whether the transport can be sure that a request comes from its own machine. Callers on
-   * that machine may send admin commands. For a transport behind a proxy, a broker or a browser,
-   * which cannot be sure, this method must return false.
+   * Returns whether the transport can verify that a request comes from the local machine. Local callers may send admin commands. A transport behind a proxy, a broker or a browser cannot verify this, so this method must return false for such a transport.
    *
    * @return what {@link RequestHandler.Origin#loopback()} must return here, where all members are
    *     on one machine; by default true
@@ -160,8 +157,9 @@ public abstract class TransportHarness {
   }
 
   /**
-   * Closes resources of the subclass, for example a network. Called after each test, when its
-   * transports are closed; an {@code @AfterEach} method of the subclass would run too early.
+   * Closes the subclass's resources, such as a test network. This method is called after each test,
+   * once the test's transports are closed. An {@code @AfterEach} method in the subclass would run
+   * too early.
    */
   protected void endNetwork() {}
 
@@ -189,7 +187,7 @@ public abstract class TransportHarness {
         "a call goes on after its transport was closed");
   }
 
-  /** A member, its transport and its handler. */
+  /** A member together with the member's transport and request handler. */
   record Peer(Member member, Transport transport, ScriptedHandler handler) {}
 
   /** The arguments of a recorded call of {@link RequestHandler#suspect}. */
@@ -198,13 +196,15 @@ public abstract class TransportHarness {
   /** The arguments of a recorded call of {@link RequestHandler#refused}. */
   record Refusal(String memberId, long incarnation) {}
 
-  /** Computes the reply of a {@link ScriptedHandler} to a request. */
+  /** Computes a {@link ScriptedHandler}'s reply to a request. */
   @FunctionalInterface
   interface Script {
     Reply to(Request request) throws RequestRefusedException;
   }
 
-  /** A handler that replies according to a {@link Script}, and records its calls. */
+  /**
+   * A handler that replies according to a {@link Script}, and records the calls that it receives.
+   */
   static final class ScriptedHandler implements RequestHandler {
 
     final AtomicInteger begun = new AtomicInteger();
@@ -258,7 +258,10 @@ public abstract class TransportHarness {
     return new Peer(context.self(), transport, handler);
   }
 
-  /** Opens a transport, which is closed after the test unless the test closes it earlier. */
+  /**
+   * Opens a transport. The harness closes the transport after the test, unless the test has already
+   * closed it.
+   */
   final Transport open(TransportContext context) throws IOException {
     Transport transport = provider().open(context);
     opened.add(transport);
@@ -272,7 +275,7 @@ public abstract class TransportHarness {
     return gate;
   }
 
-  /** Runs code on a virtual thread, as the engine does with its calls. */
+  /** Runs {@code call} on a virtual thread, just as the engine runs its transport calls. */
   final <T> Future<T> async(Callable<T> call) {
     return tasks.submit(call);
   }
@@ -319,7 +322,10 @@ public abstract class TransportHarness {
     }
   }
 
-  /** Waits for a result, and fails the test if there is none within {@link #PATIENCE}. */
+  /**
+   * Waits for the future's result, and fails the test if the future does not complete within {@link
+   * #PATIENCE}.
+   */
   static <T> T get(Future<T> future) throws InterruptedException, ExecutionException {
     try {
       return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -354,14 +360,14 @@ public abstract class TransportHarness {
   }
 
   /**
-   * Returns a heartbeat with the given round number, by which the tests identify the request and
-   * its reply.
+   * Returns a heartbeat with the given round number. The tests use this number to identify the
+   * request and its reply.
    */
   static Heartbeat heartbeat(long round) {
     return new Heartbeat(header(round), 150_000_000, ConfigurationId.FIRST, Optional.empty());
   }
 
-  /** Returns a reply that accepts the heartbeat and contains its round number. */
+  /** Returns a reply that accepts the heartbeat and contains the heartbeat's round number. */
   static Reply granted(Request request) {
     return new HeartbeatReply(replyHeader(request, ReplyHeader.Hints.NONE), ConfigurationId.FIRST);
   }
@@ -395,7 +401,7 @@ public abstract class TransportHarness {
     return new Configuration(ConfigurationId.FIRST, members);
   }
 
-  /** Returns the largest configuration that fits into a message of the transport. */
+  /** Returns the largest configuration that fits within the transport's maximum message size. */
   final Configuration largestConfiguration() {
     int bytesForMembers = largestMessageBytes() - 512;
     int bytesOfEach = WireLimits.MAX_NAME_BYTES + WireLimits.MAX_ADDRESS_BYTES + 17;

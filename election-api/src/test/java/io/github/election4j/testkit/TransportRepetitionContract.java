@@ -33,8 +33,7 @@ import org.junit.jupiter.api.Test;
  * The part of {@link TransportContract} that covers requests which the transport resends
  * periodically, such as heartbeats. Each resent request is called a repetition. The safety of a
  * lease depends on one guarantee of {@link RequestHandler.Answer#replyAgain}: the caller treats a
- * repetition as confirmed only if the handler recorded that repetition before it stopped the
- * resending. A transport that does not repeat requests passes these tests by answering each request
+ * repetition as confirmed only if the handler recorded the repetition before the handler stopped the resending. A transport that does not repeat requests passes these tests by answering each request
  * once. Extend {@link TransportContract}, which includes these tests.
  */
 public abstract class TransportRepetitionContract extends TransportCallContract {
@@ -42,8 +41,8 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   private static final Duration INTERVAL = Duration.ofMillis(1);
 
   /**
-   * The number of batches is high, because a resent request rarely races with the action that stops
-   * the resending.
+   * The number of request batches in the race test. Many batches are needed, because a resent
+   * request rarely races with the action that stops the resending.
    */
   private static final int BATCHES = 60;
 
@@ -61,8 +60,8 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     volatile long heardNanos;
 
     /**
-     * The value of {@code heardNanos} just after the handler stopped the resending. An engine bases
-     * its lease promise on this time.
+     * The value of {@code heardNanos} just after the handler stopped the resending. A real member
+     * would grant the leader's lease starting from this time.
      */
     volatile long heardAtEndNanos;
 
@@ -131,8 +130,8 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   }
 
   /**
-   * Simulates a handler thread that is descheduled before it records the arrival time, so that the
-   * resending is stopped first.
+   * Simulates a handler thread that is descheduled before it records a request's arrival time, so
+   * that the resending stops before the time is recorded.
    */
   private static final class OvertakenExchange extends Exchange {
     private final AtomicBoolean ended = new AtomicBoolean();
@@ -177,8 +176,8 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   }
 
   /**
-   * Sends a request, and returns when the transport is resending it periodically or has delivered
-   * its only reply.
+   * Sends a request, and waits until the transport either resends the request periodically or has
+   * delivered a single, final reply.
    */
   private Exchange begin(Transport caller, Member to, Exchange exchange) throws Exception {
     send(caller, to, exchange);
@@ -197,8 +196,8 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   }
 
   /**
-   * Acts as a barrier: sends another periodic request, and returns when that request has been
-   * resent or has received its only reply.
+   * Acts as a barrier: sends another periodic request, and waits until the new request has been
+   * resent or has received a single, final reply.
    */
   private void awaitLaterRepetition(Transport caller, Member to) throws Exception {
     assertTrue(begin(caller, to, new Exchange()).answered);
@@ -206,8 +205,8 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
 
   @Test
   @DisplayName(
-      "If another thread stops a periodically resent request, the transport confirms only the"
-          + " copies that the handler had already recorded")
+      "If another thread stops the periodic resending of a request, the transport confirms"
+          + " only the copies that the handler has recorded")
   void endRacesWithRepetitions() throws Exception {
     Transport caller = serve("leader").transport();
     Member follower = serveRepeating();
@@ -227,8 +226,8 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   }
 
   /**
-   * Stops the resending of all requests from contending platform threads, so that some threads are
-   * descheduled in the middle of the operation.
+   * Stops the resending of all requests. Several contending platform threads do this, so that some
+   * threads are descheduled in the middle of the operation.
    */
   private static void endConcurrently(List<Exchange> all) throws InterruptedException {
     CountDownLatch start = new CountDownLatch(1);
@@ -250,8 +249,8 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
 
   @Test
   @DisplayName(
-      "A transport does not confirm a resent request if the handler stops the resending before it"
-          + " has recorded that request")
+      "A transport does not confirm a resent request if the handler stops the resending"
+          + " before recording the request")
   void endOvertakesRepetition() throws Exception {
     Transport caller = serve("leader").transport();
     Member follower = serveRepeating();
@@ -283,8 +282,8 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
 
   @Test
   @DisplayName(
-      "A misdirected call to the same address does not make a transport confirm a resent request"
-          + " that the handler never received")
+      "A transport does not confirm a resent request that the handler never received, even"
+          + " after a misdirected call to the same address")
   void callForAnotherMember() throws Exception {
     Transport caller = serve("leader").transport();
     Member follower = serveRepeating();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link VoteStore}, for stores that lose their record when they are closed. This
+ * The contract of {@link VoteStore}, for non-durable stores, which lose their record on close. This
  * class has a test for each statement in the Javadoc of {@code VoteStore}. For a durable store,
  * extend {@link DurableVoteStoreContract} instead.
  *
@@ -39,15 +39,15 @@ public abstract class VoteStoreContract {
   /** The group for which the tests open the store. */
   protected static final String GROUP = "orders";
 
-  /** The member that the tests open the store for. */
+  /** The id of the member for which the tests open the store. */
   protected static final String MEMBER = "a";
 
   /**
    * Opens a store for {@link #MEMBER} of {@link #GROUP}. Each test begins with an empty store. A
-   * durable store that is opened again within a test must return its record.
+   * durable store that is opened again within a test must return the saved record.
    *
    * @return the store; the test closes it
-   * @throws IOException if it cannot be opened
+   * @throws IOException if the store cannot be opened
    */
   protected abstract VoteStore open() throws IOException;
 
@@ -83,7 +83,8 @@ public abstract class VoteStoreContract {
 
   @Test
   @DisplayName(
-      "A vote store returns a record of any size unchanged, even after a larger or smaller record")
+      "A vote store loads a saved record of any size unchanged, even if the previous record"
+          + " was larger or smaller")
   void keepsEveryShape() throws Exception {
     try (VoteStore store = open()) {
       for (VoteRecord record : shapes()) {
@@ -148,7 +149,7 @@ public abstract class VoteStoreContract {
    *
    * @param term the term of the ballot
    * @param vote the id of the candidate
-   * @return the record of a member of a cluster of three
+   * @return a record for a member of a three-member cluster
    */
   protected static VoteRecord record(long term, String vote) {
     return new VoteRecord(
@@ -156,7 +157,7 @@ public abstract class VoteStoreContract {
   }
 
   /**
-   * Returns records of various sizes, in an order that both grows and shrinks.
+   * Returns records of various sizes, ordered so that the size both increases and decreases from one record to the next.
    *
    * @return different records
    */

@@ -29,7 +29,8 @@ final class ConfigurationTest {
       new ConfigurationMember("a", "host:1", 3, true, 77);
 
   @Test
-  @DisplayName("A configuration sorts its members by id, and copies the caller's list")
+  @DisplayName(
+      "A configuration copies the member list that it is given, and sorts the members by id")
   void ordersMembers() {
     List<ConfigurationMember> given = new ArrayList<>(List.of(C, A, B));
     Configuration configuration = new Configuration(ConfigurationId.FIRST, given);
@@ -191,8 +192,8 @@ final class ConfigurationTest {
 
   @Test
   @DisplayName(
-      "toString() of a member, a sender or a vote record omits the secret identity number, so that"
-          + " logs do not reveal it")
+      "The toString() output of a member, a sender or a vote record omits the secret"
+          + " identity number, to keep the number out of logs")
   void identityIsSecret() {
     long identity = 0x1234_5678_9abc_def0L;
     ConfigurationMember member = new ConfigurationMember("a", "h:1", 1, true, identity);

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the published bytes of each message and vote record, which must not change within a
- * version of the protocol. {@code ProtocolPageTest} checks the fields of the messages against the
+ * Checks the published encoding of each message and vote record. These encodings must not change within a protocol version. {@code ProtocolPageTest} checks the message fields against the
  * manual. To add a frame for each new kind of message, run this command in the module's directory:
  * {@code mvn test -Dtest=GoldenFramesTest -Dgolden.update}.
  */
@@ -69,8 +68,8 @@ final class GoldenFramesTest {
 
   @Test
   @DisplayName(
-      "Every kind of message has a reference encoding in golden-frames.txt, which is decoded and"
-          + " re-encoded to the same bytes")
+      "Every kind of message has a reference encoding in golden-frames.txt that is unchanged"
+          + " after decoding and re-encoding")
   void asPublished() throws Exception {
     Set<Class<?>> met = new HashSet<>();
     for (Map.Entry<String, byte[]> frame : frames("message").entrySet()) {

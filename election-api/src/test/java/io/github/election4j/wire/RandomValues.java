@@ -48,7 +48,10 @@ final class RandomValues {
     return (Message) record(KINDS.get(kind));
   }
 
-  /** Creates a record with random components, and tries again if its constructor refuses them. */
+  /**
+   * Creates a record with random components, and retries if the record's constructor refuses the
+   * components.
+   */
   Object record(Class<?> type) {
     RecordComponent[] components = type.getRecordComponents();
     Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class[]::new);

@@ -66,8 +66,8 @@ final class WireCodecHostileBytesTest {
   }
 
   /**
-   * Returns replacements for a byte: each single-bit flip, the value plus and minus one, and the
-   * extreme values of a malicious length field.
+   * Returns replacement values for a byte: each single-bit flip, the original value plus and minus
+   * one, and the extreme values that a malicious length field might contain.
    */
   private static int[] neighbours(byte value) {
     IntStream flipped = IntStream.range(0, 8).map(bit -> value ^ (1 << bit));
@@ -208,7 +208,7 @@ final class WireCodecHostileBytesTest {
     assertEquals(Fault.BAD_MAGIC, faultOfRecord(with(bytes, 3, 'M')));
     assertEquals(Fault.UNKNOWN_VERSION, faultOfRecord(with(bytes, 4, 2)));
     assertEquals(Fault.BAD_VALUE, faultOfRecord(with(bytes, 5, 0xff)));
-    // Sets the term of the ballot below the term of the record's configuration.
+    // Set the ballot's term below the term of the record's configuration.
     assertEquals(7, bytes[12]);
     assertEquals(Fault.BAD_VALUE, faultOfRecord(with(bytes, 12, 5)));
   }

@@ -33,7 +33,7 @@ final class WireCodecTest {
       Message message = new RandomValues(seed).message(seed % RandomValues.MESSAGE_KINDS);
       byte[] bytes = codec.encode(message);
       assertEquals(message, codec.decode(bytes), "seed " + seed);
-      // Also checks that the encoding is unique, and that decoding from a buffer works.
+      // Check that the message has only one valid encoding, and that decoding from a buffer works.
       WireFuzzTarget.message(bytes);
     }
     for (int seed = 0; seed < ROUNDS; seed++) {

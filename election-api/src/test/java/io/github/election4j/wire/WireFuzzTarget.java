@@ -11,8 +11,7 @@ import java.util.Arrays;
 /**
  * Checks two properties of the codecs for arbitrary bytes: decoding either returns a value or
  * throws a {@code WireFormatException}, and a decoded value is encoded as the same bytes. {@link
- * WireCodecHostileBytesTest} supplies random bytes. The coverage-guided fuzzer of the profile
- * {@code fuzzing} supplies further input, and finds {@code fuzzerTestOneInput} by its name.
+ * WireCodecHostileBytesTest} supplies random bytes. The coverage-guided fuzzer in the {@code fuzzing} profile supplies further input, and finds {@code fuzzerTestOneInput} by name.
  */
 public final class WireFuzzTarget {
 
@@ -22,7 +21,8 @@ public final class WireFuzzTarget {
   private WireFuzzTarget() {}
 
   /**
-   * Checks one input. Its first byte selects the codec, and whether a valid header is prepended.
+   * Checks the codecs with one input. The first byte selects the codec, and determines whether a
+   * valid header is prepended.
    */
   public static void fuzzerTestOneInput(byte[] input) {
     if (input.length == 0) {
@@ -37,7 +37,7 @@ public final class WireFuzzTarget {
     }
   }
 
-  /** Returns a valid header, so that the fuzzer does not have to guess it. */
+  /** Returns a valid message header, so that the fuzzer does not have to guess the header. */
   private static byte[] messageHeader(byte choice) {
     byte[] header = CODEC.encode(new ControlRequest.ResetRequest());
     header[5] = (byte) ((choice & 0xff) >>> 2);
@@ -55,7 +55,7 @@ public final class WireFuzzTarget {
     elsewhere.put(bytes).position(2).limit(2 + bytes.length);
     try {
       Message message = CODEC.decode(bytes);
-      // A status reply also has an older format, which is decoded but never encoded.
+      // A status reply has a second, older format, which the codec decodes but never encodes.
       boolean status = message instanceof ControlReply.StatusReply;
       require(status || Arrays.equals(bytes, CODEC.encode(message)), bytes);
       require(message.equals(CODEC.decode(elsewhere)), bytes);

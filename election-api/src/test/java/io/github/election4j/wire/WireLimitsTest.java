@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-@DisplayName("The limits of values on the wire")
+@DisplayName("The limits on values in the wire format")
 final class WireLimitsTest {
 
   private static final Sender SENDER = new Sender("a", 1, 2);

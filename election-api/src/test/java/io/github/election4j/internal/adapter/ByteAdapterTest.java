@@ -68,8 +68,8 @@ class ByteAdapterTest {
 
   @Test
   @DisplayName(
-      "The ByteTransport adapter keeps serving a shared address until the last election that uses"
-          + " the address has closed")
+      "The ByteTransport adapter keeps serving a shared address until the last group at that"
+          + " address has closed its transport")
   void sharedAddress() throws IOException {
     Transport first = network.open(context("one"));
     Transport second = network.open(context("two"));
@@ -112,8 +112,8 @@ class ByteAdapterTest {
 
   @Test
   @DisplayName(
-      "If a ByteTransport ignores the timeout of a call, the adapter fails the call and interrupts"
-          + " its thread")
+      "If a ByteTransport ignores a call's timeout, the adapter fails the call and"
+          + " interrupts the blocked thread")
   void callThatHangs() throws Exception {
     Semaphore interrupts = new Semaphore(0);
     CompletableFuture<byte[]> never = new CompletableFuture<>();

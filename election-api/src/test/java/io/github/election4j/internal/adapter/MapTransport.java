@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A transport that looks up the handler of an address in a map, and calls it directly. Each map
+ * A transport that looks up an address's handler in a map, and calls the handler directly. Each map
  * gets a unique transport name.
  */
 record MapTransport(String name, Map<String, Handler> network, int maxMessageBytes)

@@ -116,8 +116,8 @@ class RouterTest {
 
   @Test
   @DisplayName(
-      "The ByteTransport adapter refuses a request for another member or group, and reports which"
-          + " of the two is wrong")
+      "The ByteTransport adapter refuses a request for another member or group, and reports"
+          + " whether the member or the group is wrong")
   void foreignRequests() throws IOException {
     Calls.Call<Envelope> toOtherMember = calls.newCall("z", ENVELOPE);
     Calls.Call<Envelope> toOtherGroup = new Calls("h", LIMIT, 1).newCall("a", ENVELOPE);

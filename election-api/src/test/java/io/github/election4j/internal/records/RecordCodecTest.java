@@ -117,8 +117,8 @@ class RecordCodecTest {
 
   @Test
   @DisplayName(
-      "RecordCodec refuses a job record in which the presence flag of an optional field is neither"
-          + " 0 nor 1")
+      "RecordCodec refuses a job record in which an optional field's presence flag is"
+          + " neither 0 nor 1")
   void refusesInvalidFlag() {
     RecordMessage message =
         new RecordMessage(

@@ -32,8 +32,7 @@ class RecordStoreTest {
   }
 
   @Test
-  @DisplayName(
-      "Merging job records gives the same result regardless of their order and of duplicates")
+  @DisplayName("Merging job records gives the same result in any order and with any duplicates")
   void merges() {
     Random random = new Random(1);
     for (int round = 0; round < 200; round++) {
@@ -116,8 +115,8 @@ class RecordStoreTest {
 
   @Test
   @DisplayName(
-      "RecordStore evicts the records of closed jobs before older records of jobs that have a"
-          + " future or unfinished run")
+      "RecordStore evicts the records of closed jobs first, even if jobs with a future or"
+          + " unfinished run have older records")
   void evictsClosedFirst() {
     store.write(TestRecords.record("daily"), 1);
     JobRecord.Start last = new JobRecord.Start(Instant.EPOCH, Instant.EPOCH, "a", 1, false);

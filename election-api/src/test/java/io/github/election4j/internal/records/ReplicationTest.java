@@ -25,8 +25,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the rules that random runs of the job simulation rarely reach. Each test delivers the calls
- * between members itself.
+ * Tests the rules that the randomized job simulation rarely exercises. Each test delivers the calls
+ * between members explicitly.
  */
 @DisplayName("The replication of job records")
 class ReplicationTest {
@@ -93,7 +93,7 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("A leader does not send job records if it has no jobs, or if no record has changed")
+  @DisplayName("A leader does not send job records if there are no jobs or no record has changed")
   void isSilent() {
     term = 1;
     leader = "a";
@@ -229,7 +229,9 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName("A new leader does not rely on job records that it received in another cluster")
+  @DisplayName(
+      "A new leader does not rely on job records that it received while it belonged to"
+          + " another cluster")
   void otherCluster() {
     configuration = withObserver(7);
     lead("a");
@@ -242,8 +244,8 @@ class ReplicationTest {
 
   @Test
   @DisplayName(
-      "A new leader that finds no job records does not assume that none exist if a member has not"
-          + " replied")
+      "A new leader that finds no job records treats the result as possibly incomplete if a"
+          + " member has not replied")
   void silentMember() {
     unreachable.add("c");
 
@@ -252,8 +254,8 @@ class ReplicationTest {
 
   @Test
   @DisplayName(
-      "A new leader that finds no job records does not assume that none exist if its predecessor"
-          + " was removed before replying")
+      "A new leader that finds no job records treats the result as possibly incomplete if"
+          + " the old leader was removed before replying")
   void removedSilentPredecessor() {
     configuration = TestRecords.voters(1, "a", "b");
     elect("a");
@@ -314,8 +316,8 @@ class ReplicationTest {
 
   @Test
   @DisplayName(
-      "A new leader still reads the job records of a predecessor that is removed while its reply"
-          + " is in flight")
+      "A new leader reads the previous leader's job records even if that member is removed"
+          + " while the reply is in flight")
   void readsRemovedPredecessor() {
     configuration = TestRecords.voters(1, "a");
     lead("a").write(TestRecords.record("job"), true);
@@ -335,7 +337,8 @@ class ReplicationTest {
 
   @Test
   @DisplayName(
-      "A new leader relies on the final job records that its predecessor sent before leaving")
+      "A new leader relies on the final job records that the previous leader sent before"
+          + " leaving the cluster")
   void reliesOnFlush() {
     configuration = TestRecords.voters(1, "a", "b");
     RecordLeader a = lead("a");

@@ -27,7 +27,10 @@ public final class TestRecords {
     return JobRecord.of(name, "every PT1S", Instant.EPOCH, Optional.of(Instant.ofEpochSecond(1)));
   }
 
-  /** Returns a record with all optional parts. Its content depends only on the arguments. */
+  /**
+   * Returns a record with all optional fields set. The same arguments always produce the same
+   * record.
+   */
   static JobRecord full(String name, long term, long sequence) {
     Instant time = Instant.ofEpochSecond(term, sequence);
     return record(name)

@@ -90,7 +90,7 @@ class JobNamesTest {
   }
 
   @Test
-  @DisplayName("A job is refused if 10,000 jobs are already scheduled")
+  @DisplayName("Scheduling a job fails if 10,000 jobs are already scheduled")
   void tooMany() {
     for (int job = 0; job < 10_000; job++) {
       names.add("job-" + job, VALID, START, run -> false);
@@ -100,8 +100,8 @@ class JobNamesTest {
 
   @Test
   @DisplayName(
-      "A job that has no record is listed as overdue after its scheduled time, unless the leader"
-          + " does not keep job records")
+      "A job without a job record is listed as overdue after its scheduled time, provided"
+          + " that the leader keeps job records")
   void unrecorded() {
     JobNames own = new JobNames(RecordCodec.MAX_RECORDS_BYTES, Instant.MIN, logged::add);
     RecordStore store = new RecordStore(own::contains, RecordCodec.MAX_RECORDS_BYTES);

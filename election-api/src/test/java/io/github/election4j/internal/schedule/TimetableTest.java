@@ -39,8 +39,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the timetable of a sole voter, whose job records survive from one leadership to the next.
- * Times are in milliseconds. The tests call {@code poll()} only after the delay that the previous
- * call returned, or after an event.
+ * Times are in milliseconds. The tests call {@code poll()} only after an event, or when the delay
+ * returned by the previous call has elapsed.
  */
 @DisplayName("Timetable")
 class TimetableTest {
@@ -154,8 +154,8 @@ class TimetableTest {
   }
 
   /**
-   * Simulates a leadership that began at the time {@code gained}. The leader finishes reading the
-   * job records at the current time.
+   * Simulates a leader that was elected at the time {@code gained} and finishes reading the job
+   * records now.
    */
   private void leadSince(long gained) {
     timetable.lead(++term, nanos(gained), now());
@@ -250,8 +250,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A job with a fixed delay runs at the start of each leadership, unless its initial delay has"
-          + " not yet passed")
+      "A fixed-delay job runs as soon as a leader is elected, unless the job's initial delay"
+          + " has not yet passed")
   void fixedDelay() {
     add("poller", delayed(1_000), 100);
     add("later", delayed(60_000).withInitialDelay(Duration.ofMillis(700)), 100);
@@ -293,7 +293,7 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "All runs that become due while the job is still running are merged into one later run")
+      "All runs that become due while a job is still running are merged into one later run")
   void neverOverlaps() {
     add("slow", every(1_000), 2_500);
     lead();
@@ -305,8 +305,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A job does not catch up on skipped runs when the clock jumps a year ahead, and keeps"
-          + " running when the clock is corrected")
+      "If the clock jumps a year ahead, a job does not catch up on the skipped runs, and"
+          + " keeps running after the clock is corrected")
   void clockSetAhead() {
     AtomicInteger calls = new AtomicInteger();
     add("job", seconds(calls), 5);
@@ -347,8 +347,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A failing schedule function is retried after a delay that doubles each time, and other jobs"
-          + " continue")
+      "A schedule function that fails is retried with exponential back-off, while other jobs"
+          + " keep running")
   void brokenFunction() {
     add(
         "broken",
@@ -371,8 +371,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A job run is reported as stuck once it has exceeded 20 s, the period of the job, and five"
-          + " times the duration of earlier runs")
+      "A job run is reported as stuck once it has taken longer than 20 s, the job's period,"
+          + " and five times as long as earlier runs")
   void stuck() {
     add("quick", every(1_000), 5);
     add("slow", delayed(1_000), 9_000);
@@ -392,8 +392,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A fixed-delay job that is removed and registered again during a run starts again as soon as"
-          + " that run has ended")
+      "If a running fixed-delay job is removed and registered again, its next run starts as"
+          + " soon as the current run ends")
   void registeredAgain() {
     add("poller", delayed(60_000), 100);
     lead();
@@ -464,8 +464,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "If a leader cannot finish reading the job records, it reports that its jobs are stalled,"
-          + " and can still hand over")
+      "A leader that cannot finish reading the job records reports its jobs as stalled, and"
+          + " can still hand over")
   void stalledRead() {
     add("job", every(1_000), 5);
     add("poller", delayed(1_000), 5);
@@ -506,8 +506,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A leader logs the reason when it starts a run that was due before the job was registered,"
-          + " as atLeastOnceWithin() requires")
+      "A leader logs the reason when atLeastOnceWithin() makes it start a run that was due"
+          + " before the job was registered")
   void tickWithoutRecord() {
     time = 12_000;
     add("plain", every(10_000), 5);
@@ -525,8 +525,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "If a job is registered long after the leadership began, the leader catches up on only the"
-          + " latest missed run")
+      "If a job is registered long after the leader was elected, the leader catches up on"
+          + " only the latest missed run")
   void registeredLate() {
     time = 8_300;
     add("job", every(4_000).atLeastOnceWithin(Duration.ofHours(1)), 5);
@@ -539,8 +539,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A leader with possibly incomplete job records makes later leaders skip the uncertain runs,"
-          + " even of jobs that it has not registered")
+      "If a leader's job records may be incomplete, later leaders also skip runs that may"
+          + " have happened, even of jobs unknown to that leader")
   void doubtAboutOtherJob() {
     add("other", every(1_000), 5);
     lead();
@@ -552,7 +552,8 @@ class TimetableTest {
     lead();
     passTo(1_600);
     assertEquals(List.of("other"), listedByMemberWithoutJobs());
-    // The job's own record must be updated, because a leader of preview 7 reads no other record.
+    // The record of the job "other" must be updated, because a leader that runs preview 7 reads
+    // only each job's own record.
     assertEquals(Instant.ofEpochMilli(1_500), store.find("other").orElseThrow().plan().covered());
 
     add("other", every(1_000), 5);
@@ -613,8 +614,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A new leader catches up on a missed run if the job is registered within five seconds after"
-          + " the leadership began")
+      "A new leader catches up on a missed run if the job is registered within five seconds"
+          + " after the leader was elected")
   void registeredSoonAfterGain() {
     add("job", every(10_000), 5);
     lead();
@@ -677,8 +678,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A new leader does not overwrite a possibly outdated job record before it has recorded which"
-          + " runs are uncertain")
+      "A new leader does not overwrite a possibly outdated job record until it has noted"
+          + " which runs may already have happened")
   void doubtWithoutLeadership() {
     add("job", every(1_000), 800);
     lead();
@@ -702,8 +703,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A fixed-delay job stays in the list of jobs after a crash during its run, even if the job"
-          + " is not registered on the new leader")
+      "A fixed-delay job is still listed after the leader crashes during a run, even if the"
+          + " job is not registered on the new leader")
   void pollerOfAnotherVersion() {
     time = 1_000;
     add("poller", delayed(100), 500);
@@ -747,8 +748,8 @@ class TimetableTest {
 
   @Test
   @DisplayName(
-      "A leader does not mistake another leader's crashed run for its own run that is still in"
-          + " progress")
+      "A leader distinguishes another leader's crashed run of a job from its own unfinished"
+          + " run of the same job")
   void crashBesideOwnRun() {
     add("job", every(1_000), 60_000);
     lead();

@@ -16,7 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("AddressCache")
 class AddressCacheTest {
 
-  /** An empty column means that the property is not set, and a result of -1 means no limit. */
+  /**
+   * In the test cases, an empty column means that the property is not set, and an expected value of
+   * -1 means no limit.
+   */
   @ParameterizedTest
   @CsvSource({
     "    ,     ,    ,    , 30, 30",
@@ -34,8 +37,8 @@ class AddressCacheTest {
     "2147483647, , 2147483647, , 4294967294, 4294967294"
   })
   @DisplayName(
-      "AddressCache computes the JDK's DNS cache time from the properties, and the worst case if"
-          + " the properties were set too late")
+      "AddressCache derives the JDK's DNS cache time from the JVM properties, and a worst"
+          + " case for properties that were set too late")
   void ages(
       String ttl, String systemTtl, String stale, String systemStale, long stated, long longest) {
     Map<String, String> security = new HashMap<>();

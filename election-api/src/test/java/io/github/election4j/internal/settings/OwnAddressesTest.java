@@ -26,8 +26,8 @@ class OwnAddressesTest {
 
   @Test
   @DisplayName(
-      "A replica may switch only to a local address, and to a loopback address only if it already"
-          + " uses a loopback address")
+      "A replica may switch only to an address of its own machine, and never from a"
+          + " non-loopback address to a loopback address")
   void alternatives() {
     assertEquals(
         List.of(OTHER_PORT), OwnAddresses.alternatives(LOCAL, List.of(REMOTE, OTHER_PORT)));
@@ -56,8 +56,8 @@ class OwnAddressesTest {
 
   @Test
   @DisplayName(
-      "A replica first tries to bind the address that another election in the same process has"
-          + " already bound")
+      "A replica first tries to bind the address that another Election instance in the same"
+          + " process has already bound")
   void boundFirst() {
     OwnAddresses.onBound(OTHER_PORT);
 

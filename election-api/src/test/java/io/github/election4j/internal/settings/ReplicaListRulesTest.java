@@ -37,8 +37,8 @@ class ReplicaListRulesTest {
 
   /**
    * {@code ReplicaListRules} waits in real time until a lookup is two seconds old, and an
-   * overloaded machine can stall for that long. To extend the wait, this clock goes back by a
-   * minute each time it is read.
+   * overloaded machine can stall for that long. To extend the wait, the clock passed to {@code
+   * HostLookups} goes back by a minute each time it is read.
    */
   private HostLookups lookups =
       new HostLookups(this::resolve, () -> now.addAndGet(-Await.TIMEOUT.toNanos()));
@@ -124,8 +124,8 @@ class ReplicaListRulesTest {
 
   @Test
   @DisplayName(
-      "A replica list is refused if its DNS name changes to a single loopback address after the"
-          + " replica has started")
+      "A replica list is refused if its DNS name begins to resolve to a single loopback"
+          + " address after the replica has started")
   void laterLoopback() {
     ReplicaListRules rules = rules("proxy:1");
 
@@ -168,8 +168,9 @@ class ReplicaListRulesTest {
   }
 
   /**
-   * Advances the clock before each check to trigger a new lookup, because a lookup that was already
-   * running returns the old addresses.
+   * Advances the clock by a second and validates the replica list. Advancing the clock triggers a
+   * new lookup, which is needed because a lookup that was already running returns the old
+   * addresses.
    */
   private Optional<String> faultASecondLater(ReplicaListRules rules) {
     now.addAndGet(Duration.ofSeconds(1).toNanos());
@@ -236,8 +237,7 @@ class ReplicaListRulesTest {
 
   @Test
   @DisplayName(
-      "ReplicaList.members() throws an exception with the error message if the list fails its"
-          + " validation")
+      "ReplicaList.members() throws an exception with the validation error if the list is invalid")
   void checkedList() {
     ReplicaList list = ReplicaList.parse("b:1,a:1");
     ReplicaList wrong = list.checkedBy(listed -> Optional.of("wrong")).withStaleness(Duration.ZERO);
@@ -248,8 +248,7 @@ class ReplicaListRulesTest {
 
   @Test
   @DisplayName(
-      "ReplicaListRules.unresolvedNames() returns each host of a replica list that cannot be"
-          + " resolved")
+      "ReplicaListRules.unresolvedNames() returns each unresolvable host name in a replica list")
   void unresolved() {
     publish("app1", "192.0.2.1");
 
