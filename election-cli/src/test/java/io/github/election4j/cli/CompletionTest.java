@@ -33,14 +33,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the completion script for bash, and those for fish and zsh if these shells are installed.
+ * Tests the bash completion script. The fish and zsh scripts are tested too if those shells are
+ * installed.
  */
 @DisplayName("Shell completion of the election command")
 class CompletionTest {
 
   private static final List<Subcommand> SUBCOMMANDS = Main.subcommands();
 
-  /** The scripts that make each shell print its completions for the given words. */
+  /** The scripts that make each shell print the completions for a given command line. */
   private static final String BASH =
       "compopt() { :; }; source \"$1\"; shift; COMP_WORDS=(\"$@\"); COMP_CWORD=$(($# - 1));"
           + " _election; printf '%s\\n"
@@ -70,8 +71,8 @@ class CompletionTest {
     "election run --id = --tim, ''",
   })
   @DisplayName(
-      "Bash completion offers subcommands and options, but not for the value of an option or after"
-          + " the -- separator")
+      "Bash completion offers subcommands and options, except where an option's value is"
+          + " expected or after the -- separator")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs bash")
   void bash(String words, String completed) throws Exception {
     List<String> command = new ArrayList<>(List.of("bash", "-c", BASH, "bash", script("bash")));
@@ -99,7 +100,8 @@ class CompletionTest {
 
   @Test
   @DisplayName(
-      "The zsh completion offers all subcommands, and the options of run with their descriptions")
+      "The zsh completion offers all subcommands, and the options of election run with their"
+          + " descriptions")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs zsh")
   void zsh() throws Exception {
     if (isInstalled("zsh")) {

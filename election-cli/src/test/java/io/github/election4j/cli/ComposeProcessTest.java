@@ -35,8 +35,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the command lines and variables of the manual's Compose files for replicas. A process with
- * its own loopback address replaces each container, and a hosts file replaces Docker's DNS.
+ * Runs the command lines from the manual's Compose files for replicas, with the environment
+ * variables from those files. A process with its own loopback address replaces each container, and
+ * a hosts file replaces Docker's DNS.
  */
 @DisplayName("The manual's Docker Compose files for replicas")
 @Tag("thorough")
@@ -90,8 +91,8 @@ class ComposeProcessTest {
     words.set(words.indexOf("-cp") + 1, classPath);
     words.add(1, hostsOption);
 
-    // 'run --check' prints the settings that result from the same JVM options. The variables are
-    // passed as options, because the command reads only some of them from the environment.
+    // Run 'election run --check' with the same JVM options to print the effective settings. Pass
+    // the environment variables as options, because the command reads only some of the variables.
     List<String> check = new ArrayList<>(words.subList(0, words.indexOf("Report")));
     check.addAll(List.of(Main.class.getName(), "run", "--check"));
     variables().forEach((name, value) -> check.addAll(List.of(optionFor(name), value)));
@@ -154,7 +155,10 @@ class ComposeProcessTest {
     }
   }
 
-  /** Loads the service from a Compose file, and returns its command line as a list of arguments. */
+  /**
+   * Loads the service from a Compose file, and returns the service's command line as a list of
+   * arguments.
+   */
   private List<String> readService(String text) throws Exception {
     service =
         text.replace(":7400", ":" + FreePorts.next()).replace("${COMPOSE_PROJECT_NAME}", "shop");

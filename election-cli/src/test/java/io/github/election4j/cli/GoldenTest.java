@@ -32,8 +32,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Compares the command's interface with a recorded transcript: subcommands, options, variables,
- * exit statuses, event lines, JSON fields and messages. Scripts and people rely on these, so a
- * change of {@code command.txt} is visible to users.
+ * exit statuses, event lines, JSON fields and messages. Scripts and people rely on this interface,
+ * so any change to {@code command.txt} is visible to users.
  */
 @DisplayName("The options and output of the election command")
 class GoldenTest {

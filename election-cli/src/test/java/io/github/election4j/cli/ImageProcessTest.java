@@ -70,8 +70,8 @@ class ImageProcessTest {
 
   @Test
   @DisplayName(
-      "The jlink image caches DNS lookups for only one second, because the addresses of members can"
-          + " change")
+      "The jlink image caches DNS lookups for only one second, because members' addresses"
+          + " can change")
   void forgetsNames() throws Exception {
     Properties security = new Properties();
     try (Reader file =
@@ -99,8 +99,8 @@ class ImageProcessTest {
   @ParameterizedTest
   @ValueSource(strings = {"election.aot", "operator.aot", "tls.aot"})
   @DisplayName(
-      "The jlink image includes ahead-of-time caches that the JVM can load, if it was built with"
-          + " Java 25 or later")
+      "A jlink image built with Java 25 or later includes ahead-of-time caches that the JVM"
+          + " can load")
   void hasACache(String name) throws Exception {
     Path cache = ElectionImage.image().resolveSibling(name);
     assertEquals(Runtime.version().feature() >= 25, Files.isReadable(cache));
@@ -142,7 +142,7 @@ class ImageProcessTest {
       command.awaitLine(line -> line.contains("LEADS"));
     }
     // Ignore the classes that the logging thread initializes. A member's start-up does not wait for
-    // that thread or for the warm-up (rehearsal).
+    // the logging thread or for the JVM warm-up.
     String classes = Files.readString(log).replaceAll("(?m)^.*\"election-log\".*$", "");
     assertTrue(classes.contains("'io/github/election4j/core/machine/ElectionMachine'"), classes);
     for (String slow : List.of("java/math/BigDecimal", "java/lang/runtime/ObjectMethods")) {
@@ -182,9 +182,9 @@ class ImageProcessTest {
     ProcessBuilder builder =
         new ProcessBuilder(
             ElectionImage.words(List.of("run", "--id=a", member, state, "--groups=" + groups)));
-    // The election builders for 10,000 groups are enough to fill this heap. The serial collector
-    // would run hundreds of collections before it fails, which takes more than a minute on a busy
-    // machine.
+    // The ElectionBuilder instances for 10,000 groups are enough to fill this heap. Use the
+    // parallel collector, because the serial collector would run hundreds of collections before
+    // failing, which takes more than a minute on a busy machine.
     String givesUpEarly =
         "-XX:-UseSerialGC -XX:+UseParallelGC -XX:GCTimeLimit=10 -XX:GCHeapFreeLimit=50";
     builder.environment().put("ELECTION_JAVA_OPTIONS", "-Xms8m -Xmx8m " + givesUpEarly);

@@ -25,8 +25,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Parses every {@code election} command line in the documentation with the command's own parser. It
- * finds them in shell blocks, systemd units, Kubernetes manifests and inline code.
+ * Parses every {@code election} command line in the documentation with the command's own parser.
+ * The command lines are taken from shell blocks, systemd units, Kubernetes manifests and inline
+ * code.
  */
 @DisplayName("The command lines in the documentation")
 class PagesUsageTest {
@@ -39,7 +40,7 @@ class PagesUsageTest {
   private static final Pattern WITHIN_SENTENCE = Pattern.compile("`(election [^`]*)`");
 
   /**
-   * Matches the command's name, which may be preceded by its directory or by a systemd key such as
+   * Matches the command's name, optionally preceded by a directory or by a systemd key such as
    * {@code ExecStart=}.
    */
   private static final Pattern COMMAND = Pattern.compile("(Exec\\w+=)?([\\w./-]*/)?election");
@@ -50,7 +51,7 @@ class PagesUsageTest {
    */
   private static final Pattern END = Pattern.compile("[|&;<>)#].*|\\d?>.*");
 
-  /** The ellipses that the documentation writes in place of omitted arguments. */
+  /** The ellipses that stand for omitted arguments in the documentation. */
   private static final Set<String> LEFT_OUT = Set.of("...", "…");
 
   @Test
@@ -118,8 +119,8 @@ class PagesUsageTest {
   }
 
   /**
-   * Appends a dummy value if the last option needs a value, because a sentence may mention an
-   * option without its value.
+   * Appends a dummy value if the last option needs a value, because the documentation may mention
+   * an option without its value.
    */
   private static List<String> withValue(List<String> words) {
     String last = words.getLast();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the operating procedures of the manual against one cluster. Each machine in the manual is
+ * Runs the manual's operating procedures against one cluster. Each machine in the manual is
  * simulated by a local port and a directory.
  */
 @DisplayName("The manual's operating procedures")
@@ -134,9 +134,9 @@ class RecipesProcessTest {
   }
 
   /**
-   * Runs each line. {@code election run} is started in the background. Any other command is
-   * repeated until it succeeds, as an operator or Kubernetes would do while there is briefly no
-   * leader.
+   * Runs each line of {@code commands}. {@code election run} is started in the background. Any
+   * other command is retried until it succeeds, just as an operator or Kubernetes would retry while
+   * the cluster is briefly without a leader.
    */
   private void follow(String commands) throws Exception {
     for (String line : commands.lines().toList()) {
@@ -151,7 +151,9 @@ class RecipesProcessTest {
     }
   }
 
-  /** Replaces the addresses and the state directory in a line of the manual with local ones. */
+  /**
+   * Rewrites a command line from the manual to use this test's local addresses and state directory.
+   */
   private String here(String line) {
     Matcher id = ID.matcher(line);
     Path state = folder.resolve(id.find() ? id.group(1) : "a");

@@ -192,16 +192,16 @@ class ShardsLifeProcessTest {
 
   private Result run(String id, String command) throws Exception {
     try (ElectionImage process = launch(id, command)) {
-      // A membership change prints nothing for a long time, and awaitEnd would treat that as a
-      // hang.
+      // Wait here first, because a membership change prints nothing for a long time, and awaitEnd()
+      // would treat the silence as a hang.
       assertTrue(process.process().waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS), command);
       return process.awaitEnd();
     }
   }
 
   /**
-   * Starts a command with the state directory of the member {@code id}, as if on that member's
-   * machine.
+   * Starts a command with the state directory of member {@code id}, as if the command ran on that
+   * member's machine.
    */
   private ElectionImage launch(String id, String command) throws IOException {
     List<String> words = new ArrayList<>();

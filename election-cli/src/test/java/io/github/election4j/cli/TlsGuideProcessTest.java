@@ -40,8 +40,8 @@ class TlsGuideProcessTest {
       Pattern.compile("\\{name: (ELECTION_(?:GROUP|TLS_\\w+)), value: \"?(.+?)\"?}");
 
   /**
-   * A stub of {@code kubectl} that puts the files of a Secret into the folder NAMESPACE/NAME, laid
-   * out as in a pod's volume.
+   * A {@code kubectl} stub that writes a Secret's files into the folder NAMESPACE/NAME, with the
+   * same layout as in a pod's volume.
    */
   private static final String KUBECTL =
       """
@@ -77,8 +77,8 @@ class TlsGuideProcessTest {
   @ParameterizedTest
   @CsvSource({"spring.yaml, default", "java.yaml, shop", "replicas.yaml, default"})
   @DisplayName(
-      "Replicas that use the Kubernetes Secret from the TLS guide elect a leader, and elect a new"
-          + " leader when the first one stops")
+      "Replicas that use the Kubernetes Secret from the TLS guide elect a leader, and fail"
+          + " over when that leader stops")
   void secretServesAllReplicas(String manifest, String namespace) throws Exception {
     String commands = Manual.block(PAGE, "kubectl create secret");
     new Shell(folder).run(KUBECTL + commands.replace("=default\n", "=" + namespace + "\n"));
@@ -103,8 +103,8 @@ class TlsGuideProcessTest {
   }
 
   /**
-   * Returns the environment variables for the manifest's group and the guide's TLS files, with the
-   * values that they have in a pod in {@code namespace}.
+   * Returns the environment variables that a pod in {@code namespace} would have: the group from
+   * the manifest, and the TLS files from the guide.
    */
   private Map<String, String> variables(String manifest, String namespace) throws IOException {
     String fields = Manual.block(PAGE, "secretName");

@@ -70,7 +70,7 @@ class AbsentPeerTest {
   @Test
   @Tag("real-time")
   @DisplayName(
-      "A member that starts long after it was added to the cluster still learns who the leader is")
+      "A member that starts long after it was added to the cluster still discovers the leader")
   void reachesLateMember() throws Exception {
     try (ThreeMembers cluster = ThreeMembers.start(folder)) {
       Election leader = cluster.get(cluster.leader());

@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Builds harmful requests with forged senders. It uses only the data that an attacker can get from
- * a status reply.
+ * Builds harmful requests with forged senders, using only the data that an attacker can get from a
+ * status reply.
  */
 record Attack(String leader, long term, Configuration configuration, String trap, long start) {
 
@@ -79,8 +79,8 @@ record Attack(String leader, long term, Configuration configuration, String trap
   }
 
   /**
-   * Returns a request whose sender is listed in the forged configuration of the same request, so
-   * that the sender appears to be a member.
+   * Returns a request with a forged configuration that lists the request's sender, so that the
+   * sender appears to be a member.
    */
   private PeerRequest otherMembers() {
     ConfigurationMember x = new ConfigurationMember("x", "127.0.0.1:1", 1, true, SOME_IDENTITY);
@@ -101,8 +101,8 @@ record Attack(String leader, long term, Configuration configuration, String trap
   }
 
   /**
-   * Returns a request from another cluster. A member logs such a configuration in a warning,
-   * including the addresses, which here contain forged text.
+   * Returns a request from another cluster, with forged text in a member address. The receiver logs
+   * the other cluster's configuration in a warning, including the addresses.
    */
   private PeerRequest forgedLines() {
     List<ConfigurationMember> others =

@@ -39,7 +39,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Without TLS, anybody who can connect to a member can send requests with the id of another member.
+ * Tests forged requests. Without TLS, anybody who can connect to a member can send requests under
+ * another member's id.
  */
 @DisplayName("An attacker who can connect to the members of a cluster")
 @Tag("real-time")
@@ -104,7 +105,7 @@ class AttackedClusterTest {
   }
 
   /**
-   * Builds the attacks from a status reply. Any caller can request that reply, which lists the
+   * Builds the attacks from a status reply, which any caller can request. The reply lists the
    * members but omits sensitive details.
    */
   private Attack attackFor(long start) throws Exception {
@@ -120,7 +121,10 @@ class AttackedClusterTest {
         start);
   }
 
-  /** Returns the time at which the lease ends. This value rises with each answered heartbeat. */
+  /**
+   * Returns the time at which the leader's lease expires. This time advances with each acknowledged
+   * heartbeat, so the test uses it to detect heartbeats.
+   */
   private long heartbeats() {
     return System.nanoTime()
         + cluster.all().stream()

@@ -38,8 +38,8 @@ class CopiedMemberTest {
 
   @Test
   @DisplayName(
-      "A duplicate member that starts from a copy of a running member's state directory fails, and"
-          + " the leader does not change")
+      "A duplicate member that is started from a copy of a running member's state directory"
+          + " fails, and the leader does not change")
   void ends() throws Exception {
     try (ThreeMembers cluster = ThreeMembers.start(folder)) {
       List<String> before = cluster.view();
@@ -62,7 +62,7 @@ class CopiedMemberTest {
 
   /**
    * Returns the first warning that contains {@code id} and two addresses. A member logs such a
-   * warning when it refuses the copy.
+   * warning when it refuses the duplicate member.
    */
   private static String firstWarningOf(String id) {
     return LOG.text()

@@ -73,7 +73,9 @@ final class CountedHandshakes {
     }
   }
 
-  /** Records every engine that it creates. Each side of a connection has its own engine. */
+  /**
+   * Records every {@code SSLEngine} that is created. Each side of a connection has its own engine.
+   */
   private static final class CountingSpi extends SSLContextSpi {
     private final SSLContext context;
     private final Queue<SSLEngine> engines;

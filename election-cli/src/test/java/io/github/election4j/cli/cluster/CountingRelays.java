@@ -19,14 +19,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Relays the connections to replicas, and counts the connections and frames of each replica in both
- * directions. The relays are needed because the transport has no counters for bytes.
+ * Relays the connections to replicas, and counts each replica's connections and frames in both
+ * directions. The relays are needed because the transport does not count bytes.
  */
 final class CountingRelays implements AutoCloseable {
 
   /**
-   * The number of connections that a replica has open now, and its total connections, frames and
-   * bytes since its start.
+   * A replica's number of currently open connections, and its total connections, frames and bytes
+   * since start-up.
    */
   record Traffic(long open, long opened, long frames, long bytes) {
 
@@ -93,8 +93,8 @@ final class CountingRelays implements AutoCloseable {
       forward(requests, callee, ends);
       count(ends, new Traffic(-1, 0, 0, 0));
     } catch (IOException ended) {
-      // One side has not started yet, or has closed the connection. The calling replica tries
-      // again.
+      // One side of the connection has not started yet, or has closed the connection. The calling
+      // replica will retry.
     }
   }
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("An attacker who listens at the address of a member")
+@DisplayName("An attacker who listens at a member's address")
 @Tag("thorough")
 class FalseMemberTest {
 
@@ -77,8 +77,8 @@ class FalseMemberTest {
     long correlation = in.readLong();
     in.skipNBytes(length - 1 - Long.BYTES);
     byte[] reply = ForgedText.into(new WireCodec(GROUP).encode(status()));
-    // Count before writing, because the command may read the reply, and the test may continue,
-    // before write returns.
+    // Increment the counter first, because the command may read the reply, and the test may
+    // continue, before write() returns.
     answers.incrementAndGet();
     operator.getOutputStream().write(FloodKinds.reply(correlation, reply));
     // Wait until the command closes the connection.
@@ -108,8 +108,7 @@ class FalseMemberTest {
 
   @Test
   @DisplayName(
-      "election status does not print the line breaks and escape sequences that a fake member puts"
-          + " into its reply")
+      "election status does not print line breaks or escape sequences from a fake member's reply")
   void plain() throws Exception {
     assertEquals(1, runStatus(List.of()));
     assertTrue(answers.get() > 0);

@@ -46,8 +46,8 @@ class FindLeaderTest {
     member = Member.of("a", FreePorts.nextAddress());
     properties.putAll(Map.of("id", "a", "group", "g", "member", "a=" + member.address()));
     properties.putAll(Map.of("transport", "socket", "no-rehearsal", "true"));
-    // Use a fixed timing. If the timeouts could stretch, a member without a disk would wait for the
-    // longest lease at its start.
+    // Use a fixed timing. With adaptive timeouts, a member without a state directory would wait for
+    // the longest possible lease at start-up.
     properties.put("timing", "local");
   }
 

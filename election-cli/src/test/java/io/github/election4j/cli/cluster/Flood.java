@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Floods a member with connections and bytes, and keeps opening new connections. One thread drives
- * all connections. It sleeps three times as long as it works, so that the members still get
+ * all connections, and sleeps three times as long as it works, so that the members still get
  * processor time.
  */
 final class Flood {
@@ -34,8 +34,8 @@ final class Flood {
   private static final int PASSES = 250;
 
   /**
-   * The number of connections of each kind that send more bytes in each loop iteration. The newest
-   * connections are used.
+   * The number of connections of each kind that keep sending bytes in every loop iteration. The
+   * newest connections are chosen for this.
    */
   private static final int BUSY = 8;
 
@@ -58,7 +58,7 @@ final class Flood {
     }
   }
 
-  /** One connection of the flood. It never reads from the member. */
+  /** One connection of the flood. The connection never reads the member's replies. */
   private static final class Visit {
     private final SocketChannel channel;
     private final Kind kind;
@@ -72,7 +72,10 @@ final class Flood {
       channel.connect(target);
     }
 
-    /** Sends the next part of the initial bytes, and returns whether all of them have been sent. */
+    /**
+     * Sends the next part of the initial bytes, and returns whether all initial bytes have been
+     * sent.
+     */
     boolean begin() throws IOException {
       if (!channel.finishConnect()) {
         return false;
@@ -84,8 +87,8 @@ final class Flood {
     }
 
     void goOn() throws IOException {
-      // Bytes that the channel does not accept are dropped, because the flood does not depend on
-      // them.
+      // Bytes that the channel does not accept are dropped, because the flood works even if some
+      // bytes are lost.
       channel.write(ByteBuffer.wrap(kind.again()));
     }
   }

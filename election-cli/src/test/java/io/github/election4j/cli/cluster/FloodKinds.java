@@ -17,8 +17,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
- * The bytes that the connections of a {@link Flood} send. This class encodes them itself, because
- * real members never send such bytes and the production code cannot create them.
+ * Builds the bytes that a {@link Flood} sends. The bytes are encoded here, because real members
+ * never send such bytes and the production code cannot create them.
  */
 final class FloodKinds {
 
@@ -41,10 +41,10 @@ final class FloodKinds {
   private FloodKinds() {}
 
   /**
-   * Returns the kinds of hostile connections for members without TLS. The connections never read
-   * their replies, stay idle, leave frames incomplete, send the initial hello frame slowly or
-   * never, send a large frame before the hello frame, or impersonate a member that has just
-   * restarted.
+   * Returns the kinds of hostile connections to use against members without TLS. Depending on its
+   * kind, a connection never reads replies, stays idle, leaves a frame incomplete, sends the
+   * initial hello frame slowly or never, sends a large frame before the hello frame, or
+   * impersonates a member that has just restarted.
    */
   static List<Kind> plain(String group, String memberId) {
     byte[] ghost = hello(group, "ghost", 1);
@@ -62,9 +62,10 @@ final class FloodKinds {
   }
 
   /**
-   * Returns the floods of an attacker without a certificate against members with TLS. The
-   * connections send plain text, or begin a handshake, quickly or slowly, and never finish it. They
-   * all send the same ClientHello, so only the member computes a key exchange.
+   * Returns the kinds of hostile connections that an attacker without a certificate can use against
+   * members with TLS. A connection either sends plain text, or begins a handshake (quickly or
+   * slowly) and never finishes the handshake. All handshakes use the same ClientHello, so only the
+   * member has to compute a key exchange.
    */
   static List<Kind> secured(String group, String memberId) throws GeneralSecurityException {
     byte[] beginning = beginningOfTls();

@@ -30,22 +30,22 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /**
- * The jlink image limits the heap of each process to 64 MB. Set {@code -Dflood.seconds} to run the
- * flood for longer.
+ * Floods members that run from the jlink image, which limits each process's heap to 64 MB. Set
+ * {@code -Dflood.seconds} to run the flood for longer.
  */
 @DisplayName("Three members with a 64 MB heap under a flood of hostile connections")
 @Tag("real-time")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class FloodProcessTest {
 
-  /** How long the flood continues after all its connections have been made. */
+  /** How long the flood continues after all connections have been opened. */
   private static final Duration FLOOD = Duration.ofMillis(1_000 * Long.getLong("flood.seconds", 1));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(ElectionImage.TIMEOUT_SECONDS);
 
   private final List<AutoCloseable> opened = new ArrayList<>();
 
-  /** Queries the status of a member, with TLS if the member requires it. */
+  /** Queries a member's status, over TLS if the member requires TLS. */
   private interface Operator {
     StatusReply query(Member member, Duration timeout) throws IOException, InterruptedException;
   }
@@ -93,7 +93,7 @@ class FloodProcessTest {
                     member, LocalCluster.GROUP, new StatusRequest(), timeout, tls.operator())));
   }
 
-  /** Creates the kinds of flood to send to the leader. */
+  /** Creates the kinds of hostile connections with which the test floods the leader. */
   private interface Strangers {
     List<Flood.Kind> of(String leader) throws Exception;
   }
@@ -122,7 +122,7 @@ class FloodProcessTest {
     Flood flood = Flood.of(leader, strangers.of(leader.id()));
     opened.add(flood::leave);
     flood.awaitFull();
-    // takeUntil also detects a member that exits unexpectedly.
+    // Let the flood run. takeUntil() detects any member that exits unexpectedly in the meantime.
     cluster.takeUntil(() -> false, FLOOD);
     flood.leave();
 
@@ -149,7 +149,8 @@ class FloodProcessTest {
       try {
         return operator.query(member, TIMEOUT.minusNanos(System.nanoTime() - start));
       } catch (IOException stillThere) {
-        // The member may not have noticed yet that the flood's connections are closed.
+        // Retry, because the member may not have noticed yet that the flood's connections are
+        // closed.
         refused = Optional.of(stillThere);
       }
     }

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Text with which an attacker tries to forge a line in a log or on a terminal. The message classes
- * reject such text, so it is inserted into the encoded bytes.
+ * reject such text, so the text is inserted directly into the encoded message.
  */
 final class ForgedText {
 

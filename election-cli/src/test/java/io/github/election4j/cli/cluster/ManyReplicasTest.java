@@ -46,14 +46,14 @@ class ManyReplicasTest {
           Duration.ofMillis(1_000));
 
   /**
-   * The number of frames to measure. These frames span more than a second of heartbeats, so that
-   * the test would detect a lookup of the replica list once per second.
+   * The number of frames to measure. This many frames span more than a second of heartbeats, so the
+   * test would notice if the replica list were looked up once per second.
    */
   private static final int FRAMES = 30;
 
   /**
-   * The expected total size of {@link #FRAMES} frames. The compact heartbeat frame for one election
-   * is 21 bytes long, and its reply is 14 bytes long.
+   * The expected total size of {@link #FRAMES} frames. The compact heartbeat frame for one group is
+   * 21 bytes long, and the reply is 14 bytes long.
    */
   private static final int BYTES = FRAMES / 2 * (21 + 14);
 
@@ -82,8 +82,8 @@ class ManyReplicasTest {
 
   @Test
   @DisplayName(
-      "The connections and traffic of an idle follower do not increase when the cluster grows from"
-          + " 5 to 50 replicas")
+      "An idle follower's connection count and traffic do not increase when the cluster"
+          + " grows from 5 to 50 replicas")
   void idleCostDoesNotGrow() throws Exception {
     replicas = new Replicas(this::behindRelay);
     replicas.start(5);
@@ -111,8 +111,8 @@ class ManyReplicasTest {
   }
 
   /**
-   * Repeats the measurement until it matches, because on a busy machine the cluster is not always
-   * idle.
+   * Repeats the measurement until the result equals {@code expected}, because on a busy machine the
+   * cluster is not always idle.
    */
   private void expectIdleCost(Role role, Cost expected) {
     AtomicReference<Object> latest = new AtomicReference<>("nothing");
@@ -131,8 +131,7 @@ class ManyReplicasTest {
   }
 
   /**
-   * Measures a replica's connections, bytes and lookups of the replica list over {@link #FRAMES}
-   * frames.
+   * Measures a replica's connections, bytes and replica list lookups over {@link #FRAMES} frames.
    */
   private Cost measure(String id) {
     long start = System.nanoTime();

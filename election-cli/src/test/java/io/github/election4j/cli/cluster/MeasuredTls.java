@@ -38,8 +38,8 @@ record MeasuredTls(TemporaryFolder folder, SocketTls operator) implements AutoCl
   }
 
   /**
-   * Returns the options for the certificate of a member, or of {@code operator}, and for the
-   * trusted authority.
+   * Returns the TLS options that specify the trusted certificate authority and the certificate of
+   * {@code name}, which is a member id or {@code operator}.
    */
   List<String> identity(String name) {
     return List.of(

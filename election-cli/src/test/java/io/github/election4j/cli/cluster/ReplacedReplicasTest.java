@@ -39,7 +39,7 @@ class ReplacedReplicasTest {
   private static final int WARM_UP = 300;
 
   /**
-   * The heap growth that is allowed for each replacement. It is less than the size of one
+   * The permitted heap growth per replaced replica. This limit is less than the size of one
    * remembered address.
    */
   private static final long MAX_BYTES_EACH = 64;
@@ -101,9 +101,9 @@ class ReplacedReplicasTest {
   }
 
   /**
-   * Replaces the oldest replica {@code count} times, but never {@code survivor}, so that a leak
-   * would accumulate there. The survivor leads during the first half, and follows changing leaders
-   * during the second half.
+   * Replaces the oldest replica {@code count} times. {@code survivor} is never replaced, so any
+   * leak accumulates in that replica. The survivor is the leader during the first half of the
+   * replacements, and follows changing leaders during the second half.
    */
   private void replace(Replicas replicas, Election survivor, int count) throws IOException {
     for (int done = 0; done < count; done++) {
@@ -144,8 +144,8 @@ class ReplacedReplicasTest {
   }
 
   /**
-   * Returns the lowest of five samples of the used heap, because the replicas keep allocating
-   * memory.
+   * Returns the used heap in bytes. The lowest of five samples is used, because the replicas keep
+   * allocating memory.
    */
   private static long heap() {
     long least = Long.MAX_VALUE;

@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A temporary folder that is deleted with its contents when it is closed. */
+/** A temporary folder that {@code close()} deletes together with its contents. */
 final class TemporaryFolder implements AutoCloseable {
 
   private final Path path;
@@ -33,7 +33,10 @@ final class TemporaryFolder implements AutoCloseable {
     return path;
   }
 
-  /** Deletes the folder. Idempotent. If a file cannot be deleted, the rest is left in place. */
+  /**
+   * Deletes the folder. Idempotent. If a file cannot be deleted, the remaining files are left in
+   * place.
+   */
   @Override
   public void close() {
     try (Stream<Path> tree = Files.walk(path)) {
@@ -42,7 +45,8 @@ final class TemporaryFolder implements AutoCloseable {
         Files.deleteIfExists(file);
       }
     } catch (IOException leftBehind) {
-      // The operating system eventually cleans up its folder for temporary files.
+      // Ignore the failure, because the operating system eventually cleans up its temporary
+      // directory.
     }
   }
 }

@@ -52,8 +52,8 @@ final class ThreeMembers implements AutoCloseable {
   private final Map<String, Election> running = new LinkedHashMap<>();
 
   /**
-   * The configuration that all members had at the last check, and the time since which they have
-   * had it.
+   * The id of the configuration that all members had at the last check. {@code heldSinceNanos} is
+   * the time since which the members have had this configuration.
    */
   private ConfigurationId held = ConfigurationId.NONE;
 
@@ -68,7 +68,10 @@ final class ThreeMembers implements AutoCloseable {
     return start(folder, (id, member) -> member.transport(new SocketTransport()));
   }
 
-  /** Starts the cluster, and returns when a leader is active and the other members follow it. */
+  /**
+   * Starts the cluster, and waits until a leader is active and the other members follow that
+   * leader.
+   */
   static ThreeMembers start(Path folder, Choice choice) throws Exception {
     ThreeMembers cluster = new ThreeMembers(folder, choice);
     IDS.forEach(id -> cluster.members.add(Member.of(id, FreePorts.nextAddress())));
@@ -88,7 +91,7 @@ final class ThreeMembers implements AutoCloseable {
     awaitLeader();
   }
 
-  /** Starts an election for the member {@code id}. The caller must close the election. */
+  /** Starts the member {@code id}. The caller must close the returned {@code Election}. */
   Election start(String id, List<Member> known, Path state) throws Exception {
     ElectionBuilder member =
         Election.builder(id)
@@ -114,7 +117,7 @@ final class ThreeMembers implements AutoCloseable {
 
   /**
    * Waits until all members follow one active leader and the configuration is stable. On a busy
-   * machine, the first leader may be replaced before then.
+   * machine, the leader may change during this wait.
    */
   void awaitLeader() {
     Await.until(
@@ -131,11 +134,11 @@ final class ThreeMembers implements AutoCloseable {
   }
 
   /**
-   * Returns whether the configuration has stopped changing. A new leader first writes a version of
-   * the configuration with its own term. It then records the identity of each member's disk, which
-   * takes two versions if one follower replies later than the other. If the leader has changed, the
-   * identities may already be recorded, so the configuration is also considered stable once it has
-   * been unchanged for longer than {@link #MAX_PROMISE}.
+   * Returns whether the configuration has stopped changing. A new leader first writes a
+   * configuration version with its own term. Next, the leader records each member's disk identity,
+   * which takes two versions if one follower replies later than the other. After a leader change,
+   * the identities may already be recorded, so a configuration that has been unchanged for longer
+   * than {@link #MAX_PROMISE} is considered stable as well.
    */
   private boolean isConfirmed(Leader leader) {
     List<ConfigurationId> ids =
@@ -155,8 +158,8 @@ final class ThreeMembers implements AutoCloseable {
   }
 
   /**
-   * Returns whether the peer replied more than a heartbeat interval after all members had the
-   * configuration. An earlier reply could belong to an older request.
+   * Returns whether the peer replied more than one heartbeat interval after the current
+   * configuration had reached all members. An earlier reply could belong to an older request.
    */
   private boolean hasAnsweredSince(PeerStatus peer) {
     return peer.isOfUse()
@@ -181,7 +184,7 @@ final class ThreeMembers implements AutoCloseable {
     return running.get(id);
   }
 
-  /** Returns the id of the leader. */
+  /** Returns the leader's member id. */
   String leader() {
     return get("a").leader().orElseThrow().id();
   }

@@ -183,8 +183,8 @@ class TlsClusterTest {
 
   @Test
   @DisplayName(
-      "A cluster with TLS accepts an admin command with an operator's certificate, and refuses it"
-          + " with a member's certificate")
+      "A cluster with TLS accepts an admin command sent with an operator's certificate, but"
+          + " not with a member's certificate")
   void adminCommands() throws Exception {
     try (ThreeMembers cluster = start()) {
       OrderReply refused = reset(cluster, cluster.leader(), "b");

@@ -58,8 +58,8 @@ class ClusterOptionsTest {
 
   @Test
   @DisplayName(
-      "Group names are read from --group, ELECTION_GROUP or a --groups file, which is rejected if"
-          + " it is invalid, empty or in UTF-16")
+      "Group names are read from --group, ELECTION_GROUP or a --groups file, and an invalid,"
+          + " empty or UTF-16 file is rejected")
   void groups(@TempDir Path folder) throws Exception {
     assertEquals(List.of("default"), groups(Map.of()));
     assertEquals(List.of("b", "a"), groups(Map.of("ELECTION_GROUP", "c"), "--group=b,a,b"));
@@ -103,9 +103,7 @@ class ClusterOptionsTest {
   }
 
   @Test
-  @DisplayName(
-      "If an address in ELECTION_MEMBERS is a URL, it is rejected with a message that mentions the"
-          + " variable")
+  @DisplayName("A URL in ELECTION_MEMBERS is rejected with a message that mentions the variable")
   void namesTheVariable() throws UsageException {
     Arguments arguments =
         ClusterOptions.addTo(Options.COMMON, "a member")
@@ -117,7 +115,7 @@ class ClusterOptionsTest {
 
   @Test
   @DisplayName(
-      "The --members option of election recover accepts an address of any transport, such as a"
+      "The --members option of election recover accepts any transport's address, such as a"
           + " udp:// URL")
   void otherTransport() throws UsageException {
     assertEquals(
@@ -127,7 +125,7 @@ class ClusterOptionsTest {
   }
 
   @Test
-  @DisplayName("A member's address without a port is accepted only for a custom transport")
+  @DisplayName("A member address without a port is accepted only for a custom transport")
   void addressOfCustomTransport() throws UsageException {
     Arguments arguments = new Arguments(List.of(), List.of());
     assertThrows(UsageException.class, () -> ClusterOptions.readOne("add", "a=jobs.a", arguments));

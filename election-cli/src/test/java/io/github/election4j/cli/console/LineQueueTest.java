@@ -31,8 +31,8 @@ class LineQueueTest {
 
   @Test
   @DisplayName(
-      "When its output stream is blocked, a full LineQueue drops optional lines instead of"
-          + " blocking, and reports how many it dropped")
+      "If the output stream is blocked, a full LineQueue drops optional lines instead of"
+          + " blocking, and reports the number dropped")
   void leavesOut() throws Exception {
     lines.print("first");
     stream.awaitWriter();

@@ -25,8 +25,8 @@ class MessageLoggersTest {
 
   @Test
   @DisplayName(
-      "By default, an ordinary logger of the election command enables only the levels WARNING and"
-          + " ERROR")
+      "By default, the election command's ordinary loggers log only at the levels WARNING"
+          + " and ERROR")
   void haveAThreshold() {
     assertEquals(
         List.of(Level.WARNING, Level.ERROR),

@@ -44,7 +44,7 @@ class OptionsFileTest {
 
   @Test
   @DisplayName(
-      "An options file supports the syntax of a properties file: comments, continuation lines,"
+      "An options file supports properties file syntax: comments, continuation lines,"
           + " escapes, and = or : as the separator")
   void isProperties() throws Exception {
     Arguments arguments =

@@ -45,8 +45,8 @@ class OptionsTest {
 
   @Test
   @DisplayName(
-      "The option parser accepts positional arguments between the options if the subcommand"
-          + " allows them")
+      "The option parser accepts positional arguments between options if the subcommand"
+          + " takes positional arguments")
   void takesWords() throws UsageException {
     Arguments arguments =
         OPTIONS.words().parse(List.of("add", "--member", "a=h:1", "d=h:4", "--json"), Map.of());
@@ -58,8 +58,8 @@ class OptionsTest {
 
   @Test
   @DisplayName(
-      "An option that is absent from the command line is read from its environment variable, if the"
-          + " option has one")
+      "An option that is absent from the command line is read from the corresponding"
+          + " environment variable, if one is defined")
   void takesVariables() throws UsageException {
     Options options =
         Options.COMMON.add(

@@ -32,7 +32,7 @@ class TableTest {
   }
 
   @Test
-  @DisplayName("A long cell at the end of a table row does not widen its column")
+  @DisplayName("A long cell at the end of a table row does not widen the column")
   void leavesTheLastCellAlone() {
     assertEquals(
         """
@@ -60,8 +60,8 @@ class TableTest {
 
   @Test
   @DisplayName(
-      "When Table.fit() wraps a line with a term and its description, it aligns the continuation"
-          + " line with the description")
+      "When Table.fit() wraps a line that contains a name and a description, the"
+          + " continuation line is aligned with the description")
   void indents() {
     assertEquals(
         "  the term    " + "x".repeat(65) + "\n              y z",

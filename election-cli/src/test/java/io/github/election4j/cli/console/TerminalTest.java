@@ -78,7 +78,7 @@ class TerminalTest {
 
   @Test
   @DisplayName(
-      "Terminal does not throw an exception when the reader of its output has closed the pipe")
+      "Terminal does not throw an exception when its output pipe has been closed by the reader")
   void survivesItsReader() throws Exception {
     List<String> tried = new CopyOnWriteArrayList<>();
     OutputStream broken =

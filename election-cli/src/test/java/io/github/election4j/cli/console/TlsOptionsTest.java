@@ -122,8 +122,8 @@ class TlsOptionsTest {
 
   @Test
   @DisplayName(
-      "Incomplete TLS options, a missing file and an invalid --tls-pin are each rejected with"
-          + " advice on how to correct them")
+      "Incomplete TLS options, a missing file and an invalid --tls-pin are each rejected"
+          + " with advice on how to fix the problem")
   void refused() {
     String missing = folder.resolve("missing").toString();
     assertRefused("authority alone", "--tls-ca", missing);
@@ -158,8 +158,8 @@ class TlsOptionsTest {
 
   @Test
   @DisplayName(
-      "A certificate that was copied from JSON is refused with a message about its escaped line"
-          + " breaks")
+      "A certificate that was copied from JSON is refused with a message about the escaped"
+          + " line breaks")
   void escapedLineBreaks() throws Exception {
     Path pair = TestAuthority.named("ours").issue("election://g/a").write(folder.resolve("a.pem"));
     Files.writeString(pair, Files.readString(pair).replace("\n", "\\n"));

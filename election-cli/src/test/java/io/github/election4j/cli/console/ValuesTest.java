@@ -82,7 +82,8 @@ class ValuesTest {
 
   @Test
   @DisplayName(
-      "A whole number is accepted only if it is within its bounds and written in ASCII digits")
+      "An integer option is accepted only if the value is within bounds and written in ASCII"
+          + " digits")
   void readsWholeNumbers() throws UsageException {
     assertEquals(7, arguments("7").get("heartbeat", PropertyValues.wholeNumber(1, 7), 1));
     for (String text : List.of("0", "8", "x", "", "1.0", "\u0663", "99999999999")) {

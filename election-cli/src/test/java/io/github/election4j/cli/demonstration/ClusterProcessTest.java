@@ -46,8 +46,8 @@ class ClusterProcessTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(ElectionImage.TIMEOUT_SECONDS);
 
   /**
-   * How many times the test kills the leader. Each round uses a second of processor time, so only
-   * the CI build sets a higher number.
+   * How many times the test kills the leader. Each kill uses a second of processor time, so the
+   * number is higher only in the CI build.
    */
   private static final int KILLS = Integer.getInteger("cluster.kills", 1);
 
@@ -106,7 +106,7 @@ class ClusterProcessTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A leader that is paused by SIGSTOP is replaced, and after SIGCONT it never reports itself as"
+      "A leader that is paused by SIGSTOP is replaced, and after SIGCONT never claims to be"
           + " the active leader of its old term")
   void replaceAStoppedLeader() throws Exception {
     startAll();

@@ -36,7 +36,7 @@ class DemoProcessTest {
 
   @Test
   @DisplayName(
-      "election demo reports exactly one new leader after each leader that it kills, and deletes"
+      "election demo reports exactly one new leader each time it kills a leader, and deletes"
           + " its temporary files")
   void playsToTheEnd() throws Exception {
     Path page = drawings.resolve("demo.html");
@@ -134,7 +134,7 @@ class DemoProcessTest {
     assertTrue(Pattern.compile(pattern).matcher(text).find(), () -> pattern + " in " + text);
   }
 
-  /** Starts the demonstration with its own folder for temporary files. */
+  /** Starts {@code election demo} with a separate folder for temporary files. */
   private ElectionImage start(String... arguments) throws Exception {
     List<String> words = ElectionImage.words(List.of(arguments));
     words.addAll(ElectionImage.SLOW_TIMING);

@@ -44,7 +44,7 @@ class DemoReportTest {
   }
 
   @Test
-  @DisplayName("election demo prints every event of the members if the user requests all events")
+  @DisplayName("election demo prints every member event if the user requests all events")
   void showsAllEvents() {
 
     assertWording("demo: all events", show(true, false, DemoReportTest::oneKill));
@@ -77,8 +77,8 @@ class DemoReportTest {
 
   @Test
   @DisplayName(
-      "The summary of election demo still reports success if leaders that were not killed lost"
-          + " their leadership, and counts those losses")
+      "The summary of election demo counts leadership losses that were not caused by a kill,"
+          + " and still reports success")
   void countsOtherLosses() {
     DemoSummary summary = new DemoSummary(List.of(kill(Mode.FAST, 10)), 5);
 
@@ -89,8 +89,8 @@ class DemoReportTest {
 
   @Test
   @DisplayName(
-      "If a leader lost its leadership before election demo killed it, the time without a leader is"
-          + " measured from the loss")
+      "If a leader loses its leadership before election demo kills it, the leaderless time"
+          + " is measured from the loss instead of the kill")
   void explainsEarlyLoss() {
     Failover early = new Failover(OLD, START.minusMillis(95), START, List.of(NEW));
     String shown =

@@ -44,7 +44,8 @@ class DrawSubcommandTest {
 
   @Test
   @DisplayName(
-      "election draw --to writes the diagram to a file, and reports how many log lines it skipped")
+      "election draw --to writes the diagram to a file, and reports how many log lines were"
+          + " skipped")
   void intoAFile() throws Exception {
     String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     Path log = write("a.log", "noise\n" + line + "\nnoise\n");

@@ -52,8 +52,8 @@ class DrawingTest {
   @ParameterizedTest
   @ValueSource(strings = {"demo", "busy", "many", "long-names"})
   @DisplayName(
-      "The labels in a diagram of election draw do not overlap or extend beyond its edges, in"
-          + " either the wide or the narrow layout")
+      "election draw keeps labels inside the diagram and does not let them overlap, in both"
+          + " the wide and the narrow layout")
   void wordsDoNotOverlap(String log) throws IOException {
     Matcher drawings = SVG.matcher(Logs.page(picture(log)));
     int count = 0;
@@ -73,8 +73,8 @@ class DrawingTest {
   }
 
   /**
-   * Returns the bounding boxes of all labels. They allow for glyphs that extend below the baseline,
-   * and for the widest common font.
+   * Returns the bounding boxes of all labels. The boxes leave room for glyphs that extend below the
+   * baseline, and for the widest common font.
    */
   private static List<Place> places(String drawing) {
     List<Place> places = new ArrayList<>();
@@ -108,8 +108,8 @@ class DrawingTest {
 
   @Test
   @DisplayName(
-      "The HTML page of election draw shows a timeline for every member, and each event both in the"
-          + " diagrams and as text")
+      "The HTML page from election draw shows a timeline for every member, and shows each"
+          + " event both in a diagram and as text")
   void isComplete() throws IOException {
     Picture picture = Logs.picture(Logs.DEMO);
     History history = picture.histories().getFirst();
@@ -125,8 +125,8 @@ class DrawingTest {
 
   @Test
   @DisplayName(
-      "The HTML page of election draw escapes text from the log, and does not run scripts or load"
-          + " external resources")
+      "The HTML page from election draw escapes text from the log, and does not run scripts"
+          + " or load external resources")
   void isHarmless() throws IOException {
     String evil = "</title><script>alert('1')</script><img src=x onerror=\"alert(1)\">&\u202e";
     String page =
@@ -147,7 +147,8 @@ class DrawingTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "The size of the HTML page of election draw grows only linearly with the number of events")
+      "The size of the HTML page from election draw grows at most linearly with the number"
+          + " of events")
   void isLinear() throws IOException {
     int one = Logs.page(Logs.read(Logs.longLog(1_000, 5))).length();
     int two = Logs.page(Logs.read(Logs.longLog(2_000, 5))).length();
@@ -167,7 +168,7 @@ class DrawingTest {
   }
 
   @Test
-  @DisplayName("The HTML page of election draw has a separate section for each group")
+  @DisplayName("The HTML page from election draw has a separate section for each group")
   void groups() throws IOException {
     String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     String page = Logs.page(Logs.read(line + "\n" + line.replace("\"g\"", "\"h\"")));

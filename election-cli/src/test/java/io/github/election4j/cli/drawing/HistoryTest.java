@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 class HistoryTest {
 
   /**
-   * Returns a log in which member a is elected with the vote of member b, and is the active leader
-   * of term 1 from 30 ms on.
+   * Returns a log in which member {@code a} is elected with member {@code b}'s vote, and becomes
+   * the active leader of term 1 at 30 ms.
    */
   private static Logs aLeads() {
     return new Logs()
@@ -56,8 +56,8 @@ class HistoryTest {
 
   @Test
   @DisplayName(
-      "election draw shows an arrow from a voter to the leader for its vote, and another arrow for"
-          + " its first lease promise")
+      "election draw shows one arrow from a voter to the leader for the vote, and another"
+          + " arrow for the first lease grant")
   void arrows() throws IOException {
     List<Arrow> arrows = aLeads().history().arrows();
     assertEquals(
@@ -111,8 +111,8 @@ class HistoryTest {
 
   @Test
   @DisplayName(
-      "If a leader stops logging events, election draw shows it as active until another member"
-          + " starts an election")
+      "If a leader stops logging events, election draw shows the leader as active until"
+          + " another member starts an election")
   void leaderWithoutEvents() throws IOException {
     History history =
         aLeads()
@@ -147,8 +147,8 @@ class HistoryTest {
 
   @Test
   @DisplayName(
-      "election draw ends a member's timeline when its process is killed, even if the log has a"
-          + " later event of that member")
+      "election draw ends a member's timeline when the member's process is killed, even if"
+          + " the log has a later event from that member")
   void killed() throws IOException {
     String kill =
         "{\"at\":\"2026-01-31T09:05:00.050000Z\",\"group\":\"g\",\"event\":\"demo-killed\","

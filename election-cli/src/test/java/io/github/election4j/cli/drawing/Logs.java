@@ -48,8 +48,8 @@ final class Logs {
   }
 
   /**
-   * Adds an event of a member. {@code belief} is the member's role, optionally with its leader, as
-   * in "follower of a".
+   * Adds an event that {@code member} logged. {@code belief} is the member's role, optionally
+   * followed by the leader's id, as in "follower of a".
    */
   Logs event(long millis, String member, EventKind kind, long term, String belief) {
     String[] words = belief.split(" of ");
@@ -59,7 +59,7 @@ final class Logs {
     return this;
   }
 
-  /** Adds a detail to the last event. */
+  /** Adds a name-value pair to the details of the most recently added event. */
   Logs with(String name, String value) {
     lines.add(lines.removeLast().with(Map.of(name, value)));
     return this;
@@ -73,7 +73,9 @@ final class Logs {
     return read(text()).histories().getFirst();
   }
 
-  /** Returns a log of about {@code events} events, in which the members lead in turn. */
+  /**
+   * Returns a log of about {@code events} events, in which the members take turns as the leader.
+   */
   static String longLog(int events, int members) {
     Logs logs = new Logs();
     int count = 0;

@@ -94,8 +94,8 @@ class PictureTest {
 
   @Test
   @DisplayName(
-      "If a log has too many events, election draw drops the oldest events and reports how many it"
-          + " dropped")
+      "If a log has too many events, election draw drops the oldest events and reports how"
+          + " many were dropped")
   void boundsEvents() throws IOException {
     Picture picture = Logs.read(Logs.longLog(Picture.MAX_ENTRIES + 10, 3));
     assertOmission("old events", picture);
@@ -103,8 +103,8 @@ class PictureTest {
 
   @Test
   @DisplayName(
-      "If a log has too many members, election draw shows only the first members and reports how"
-          + " many events it omitted")
+      "If a log has too many members, election draw shows only the first members and reports"
+          + " how many events were omitted")
   void boundsMembers() throws IOException {
     Picture picture = Logs.read(Logs.longLog(5 * (Lanes.MAX_LANES + 2), 1_000));
     assertEquals(Lanes.MAX_LANES, picture.histories().getFirst().lanes().size());
@@ -130,8 +130,8 @@ class PictureTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "If a log has too many events, election draw keeps the newest events by timestamp, not by"
-          + " their position in the input")
+      "If a log has too many events, election draw keeps the newest events by timestamp, not"
+          + " by position in the input")
   void severalFiles() throws IOException {
     Logs all = new Logs();
     for (String member : List.of("a", "b")) {
@@ -175,8 +175,8 @@ class PictureTest {
 
   @Test
   @DisplayName(
-      "If a log has too many groups, election draw omits whole groups and reports how many it"
-          + " omitted")
+      "If a log has too many groups, election draw omits whole groups and reports how many"
+          + " were omitted")
   void boundsGroups() {
     assertWholeGroups(1);
   }
@@ -184,8 +184,8 @@ class PictureTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "If a log has too many groups and too many events, election draw still shows all members of"
-          + " each group that it keeps")
+      "If a log has too many groups and too many events, election draw still shows all"
+          + " members of each remaining group")
   void boundsGroupsAndEvents() {
     assertWholeGroups(200);
   }

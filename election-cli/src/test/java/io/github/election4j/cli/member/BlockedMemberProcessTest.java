@@ -31,9 +31,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs three processes on one processor. The timeouts are {@code blocked.scale} times as long as
- * those of the timing {@code local}, so that the leader keeps its lease on a busy machine. {@code
- * -Dblocked.scale=1 -Dblocked.seconds=60} measures the unscaled timeouts.
+ * Runs three processes on one processor. The timeouts of the {@code local} timing preset are
+ * multiplied by {@code blocked.scale}, so that the leader keeps its lease on a busy machine. Use
+ * {@code -Dblocked.scale=1 -Dblocked.seconds=60} to test the unscaled timeouts.
  */
 @DisplayName("Members whose task, listener, virtual threads, log and output are blocked")
 @Tag("thorough")

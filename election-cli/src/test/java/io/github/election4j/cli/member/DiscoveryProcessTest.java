@@ -53,8 +53,8 @@ class DiscoveryProcessTest {
   }
 
   /**
-   * Makes the name {@code web} resolve to the first {@code processesThere} processes. The
-   * individual name of each process always resolves.
+   * Makes the DNS name {@code web} resolve to the addresses of the first {@code processesThere}
+   * processes. Each process's own host name always resolves.
    */
   private void publish(int processesThere, int firstAddress) throws IOException {
     List<String> lines =
@@ -94,8 +94,8 @@ class DiscoveryProcessTest {
   }
 
   /**
-   * Returns whether {@code election status} succeeds. It is given the members' IP addresses, so it
-   * does not depend on the hosts file.
+   * Returns whether {@code election status} succeeds. The command is given the members' IP
+   * addresses, so the result does not depend on the hosts file.
    */
   private boolean agree(int firstAddress) throws Exception {
     List<String> words = new ArrayList<>(List.of("status", "--timeout", "10s"));
@@ -128,8 +128,8 @@ class DiscoveryProcessTest {
 
   @Test
   @DisplayName(
-      "Members started with --discover form a cluster once DNS lists enough of them, and find each"
-          + " other again at new addresses")
+      "Members started with --discover form a cluster once DNS lists enough members, and"
+          + " find each other again at new addresses")
   void bootstrapAndFindAgain() throws Exception {
     bootstrapAndEnd();
     publish(3, 21);

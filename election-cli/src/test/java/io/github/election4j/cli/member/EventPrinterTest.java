@@ -39,7 +39,10 @@ class EventPrinterTest {
 
   private static final Instant AT = Instant.parse("2026-01-31T09:05:00.000125Z");
 
-  /** The events of one leadership of member a, mixed with the other kinds of events. */
+  /**
+   * The events that member {@code a} emits during one term as the leader, mixed with the other
+   * kinds of events.
+   */
   private static final List<ElectionEvent> EVENTS =
       List.of(
           new ElectionEvent.Started(6, Role.FOLLOWER),
@@ -92,8 +95,8 @@ class EventPrinterTest {
 
   @Test
   @DisplayName(
-      "In text mode, the event printer writes sentences, and omits warnings because the log has"
-          + " them")
+      "In text mode, the event printer writes events as sentences, and omits warnings"
+          + " because they already appear in the log")
   void writesSentences() {
 
     assertWording("events: a leadership", String.join("\n", print(false, EVENTS)));
@@ -108,7 +111,8 @@ class EventPrinterTest {
   }
 
   @Test
-  @DisplayName("Each JSON line of the event printer can be parsed back into the same event")
+  @DisplayName(
+      "Each JSON line that the event printer writes can be parsed back into the same event")
   void isReadBack() {
     for (String line : print(true, EVENTS)) {
       assertEquals(line, EventLine.fromJson(line).toJson());

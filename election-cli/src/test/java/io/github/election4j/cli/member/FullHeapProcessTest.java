@@ -61,8 +61,8 @@ class FullHeapProcessTest {
 
   @Test
   @DisplayName(
-      "election run exits when it runs out of heap, and becomes the leader in a higher term after a"
-          + " restart")
+      "election run exits when it runs out of heap, and after a restart the member becomes"
+          + " the leader in a higher term")
   void command() throws Exception {
     List<String> run = new ArrayList<>(List.of("run", "--id", "a", "--member", "a=" + address));
     run.addAll(List.of("--json", "--state", folder.resolve("state").toString()));
@@ -88,8 +88,8 @@ class FullHeapProcessTest {
 
   @Test
   @DisplayName(
-      "After a temporary heap exhaustion, an embedded member either becomes the leader again or"
-          + " reports that it has failed")
+      "After the heap was temporarily full, a member embedded in an application either"
+          + " becomes the leader again or reports a failure")
   void library() throws Exception {
     try (ElectionImage program =
         start(

@@ -42,7 +42,7 @@ class LeaderProgramClusterProcessTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(ElectionImage.TIMEOUT_SECONDS);
 
   /**
-   * The polling interval. The test must poll, because it is not notified when a program appends its
+   * The polling interval. The test must poll, because it is not notified when a program appends a
    * line to the notes file.
    */
   private static final Duration GLANCE = Duration.ofMillis(20);
@@ -59,7 +59,7 @@ class LeaderProgramClusterProcessTest {
   private final Map<String, Process> processes = new HashMap<>();
   private LocalCluster cluster;
 
-  /** One run of the program, as the program itself recorded it in the notes file. */
+  /** One run of the supervised program. Each run records these values in the notes file. */
   private record Note(String id, long term, long pid) {}
 
   @BeforeEach
@@ -147,8 +147,8 @@ class LeaderProgramClusterProcessTest {
   }
 
   /**
-   * Waits for the program of a specific leader. On a busy machine, another member may lead before
-   * the transfer takes effect.
+   * Waits until the member {@code leader} has started its program. On a busy machine, another
+   * member may lead before the transfer takes effect.
    */
   private Note awaitProgramOf(String leader, long after) throws Exception {
     return awaitProgram(
@@ -156,8 +156,8 @@ class LeaderProgramClusterProcessTest {
   }
 
   /**
-   * Waits until the current leader's program has recorded its start. On a busy machine, an earlier
-   * leader may lose its lease before its program has recorded anything.
+   * Waits until the current leader's program has recorded that it started. On a busy machine, an
+   * earlier leader may lose the lease before that leader's program has recorded anything.
    */
   private Note awaitProgram(Set<String> members, Predicate<Tenure> wanted) throws Exception {
     long start = System.nanoTime();

@@ -63,13 +63,14 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "election run forwards the standard output of the supervised program, and exits with the"
+      "election run forwards the supervised program's standard output, and exits with the"
           + " program's exit status")
   void passesOn() throws Exception {
     ElectionImage.Result result =
         run("echo $ELECTION_ID $ELECTION_GROUP $ELECTION_TERM; cat; exit 7");
     assertEquals(7, result.status());
-    // There are several lines if the lease expired on a busy machine and the program ran again.
+    // Accept several lines, because on a busy machine the lease may expire and the program may run
+    // again.
     assertTrue(
         !result.output().isEmpty()
             && result.output().stream().allMatch(line -> line.matches("only default \\d+")),
@@ -81,8 +82,8 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "election run --json reports the process id when the supervised program starts, and the exit"
-          + " status when it exits")
+      "election run --json reports the supervised program's process id on start, and the"
+          + " exit status on exit")
   @ResourceLock("processors")
   void events() throws Exception {
     ElectionImage.Result result = run("true", "--json");
@@ -162,8 +163,8 @@ class LeaderProgramProcessTest {
           + " exits with status 1")
   void supervisorKilled() throws Exception {
     try (ElectionImage election = start("exec sleep 1000", "--json")) {
-      // Wait for this event, because until then the member does not have the id of the process that
-      // it must terminate.
+      // Wait for PROGRAM_STARTED. Before this event, the member does not have the program's process
+      // id, and so cannot terminate the program.
       String started = election.awaitLine(line -> line.contains(EventKind.PROGRAM_STARTED.word()));
       long pid = Long.parseLong(EventLine.fromJson(started).details().get("pid"));
       ProcessHandle supervisor = election.process().children().findFirst().orElseThrow();
@@ -175,7 +176,7 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "When election run exits, it terminates both the supervised program and the supervisor"
+      "On exit, election run terminates both the supervised program and the supervisor"
           + " process, even if the supervisor is paused")
   void supervisorStopped() throws Exception {
     try (ElectionImage election = start("exec sleep 1000", "--json", "--grace", "100ms")) {
@@ -193,8 +194,8 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "election run listens on only one TCP port even when it supervises a program, counting the"
-          + " ports of its child processes")
+      "election run and its child processes listen on only one TCP port in total, even while"
+          + " a program is supervised")
   void noOtherPort() throws Exception {
     try (ElectionImage election = start("exec sleep 1000", "--json")) {
       election.awaitLine(line -> line.contains(EventKind.PROGRAM_STARTED.word()));
@@ -241,14 +242,14 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName(
-      "election run starts one instance of the program for each group that it leads, and the exit"
-          + " of one instance does not affect the others")
+      "election run starts one program instance for each group that the member leads, and"
+          + " each instance can exit independently")
   void oncePerGroup() throws Exception {
     String script = "echo run $ELECTION_GROUP; test $ELECTION_GROUP = x || exec sleep 1000";
     try (ElectionImage election = start(script, "--group", "x", "--group=y", "--restart")) {
       Set<String> seen = new TreeSet<>();
       election.awaitLine(line -> seen.add(line) && seen.containsAll(List.of("run x", "run y")));
-      // The program of group x has exited and is restarted. The program of group y keeps running.
+      // Group x's program has exited and is restarted, while group y's program keeps running.
       election.awaitLine("run x"::equals);
       election.process().destroy();
       ElectionImage.Result result = election.awaitEnd();
@@ -258,8 +259,8 @@ class LeaderProgramProcessTest {
   }
 
   /**
-   * Returns the events in the output, without the duplicates that use the former names {@code
-   * command-*}.
+   * Returns the events in the output. Duplicates under the legacy event names {@code command-*} are
+   * omitted.
    */
   private static List<EventLine> events(ElectionImage.Result result) {
     return result.output().stream()

@@ -61,7 +61,7 @@ class LeaderProgramSystemProcessTest {
     member.addAll(
         List.of("--", "sh", "-c", "printf '%s %s' \"$1\" \"${LC_ALL-none}\" > \"$2\"", "sh", NAME));
     member.add(inFolder(NAME));
-    // Start the member through a shell, because the locale of this JVM may be unable to encode the
+    // Start the member through a shell, because this JVM's locale may be unable to encode the
     // arguments.
     List<String> words = new ArrayList<>(List.of("sh", "-c", script(locale, member)));
     try (ElectionImage election = ElectionImage.start(new ProcessBuilder(words))) {
@@ -77,16 +77,16 @@ class LeaderProgramSystemProcessTest {
   }
 
   /**
-   * Returns a string instead of a {@link Path}, because the locale of this JVM may be unable to
-   * encode the name.
+   * Returns the path of {@code name} in the test folder. The result is a string instead of a {@link
+   * Path}, because this JVM's locale may be unable to encode the name.
    */
   private String inFolder(String name) {
     return folder + "/" + name;
   }
 
   /**
-   * Returns a script that starts the member. All arguments are written as octal escapes, so that no
-   * locale can change them.
+   * Returns a script that starts the member. All arguments are written as octal escapes, so that
+   * the locale cannot affect them.
    */
   private static String script(String locale, List<String> member) {
     StringBuilder script = new StringBuilder("unset LANG LC_ALL LC_CTYPE; ");
@@ -115,8 +115,8 @@ class LeaderProgramSystemProcessTest {
 
   @Test
   @DisplayName(
-      "The supervised program inherits JAVA_TOOL_OPTIONS and similar variables, but the JVMs of"
-          + " election run ignore them")
+      "The supervised program inherits JAVA_TOOL_OPTIONS and similar variables, but election"
+          + " run's own JVMs ignore these variables")
   void javaOptions() throws Exception {
     Map<String, String> options =
         Map.of(
@@ -161,8 +161,8 @@ class LeaderProgramSystemProcessTest {
           + " hides that child")
   void endsHiddenChild(String rights) throws Exception {
     requireNamespaces();
-    // The member can still send signals to this child process. It could not if the child's real
-    // user id were root as well.
+    // The member can still send signals to this child process, because the child's real user id is
+    // not root.
     String sleep = privileged("sleep", rights);
     List<String> member = member("state");
     member.addAll(List.of("--grace", "1s", "--json", "--", "sh", "-c"));
@@ -190,8 +190,8 @@ class LeaderProgramSystemProcessTest {
 
   @Test
   @DisplayName(
-      "With a cgroup, election run terminates a child process of the supervised program even if the"
-          + " child has switched to another user")
+      "With a cgroup, election run terminates the supervised program's child process even if"
+          + " the child has switched to another user")
   void endsForeignChild() throws Exception {
     requireNamespaces();
     ElectionImage.Result result = hidden(DELEGATION, memberWithForeignChild());
@@ -215,7 +215,7 @@ class LeaderProgramSystemProcessTest {
   }
 
   /**
-   * Runs a member as a user who can see only that user's own processes. Sends SIGTERM when the
+   * Runs a member as a user from whom /proc hides other users' processes. Sends SIGTERM once the
    * program and its child are both sleeping, and then counts the remaining processes as root.
    */
   private ElectionImage.Result hidden(String before, List<String> member) throws Exception {
@@ -253,8 +253,8 @@ class LeaderProgramSystemProcessTest {
   }
 
   /**
-   * Copies a system program, gives the copy extra privileges with the command {@code rights}, and
-   * returns its path.
+   * Copies a system program, grants the copy extra privileges by running the command {@code
+   * rights}, and returns the copy's path.
    */
   private String privileged(String program, String rights) throws Exception {
     Path original = Path.of("/usr/bin", program);

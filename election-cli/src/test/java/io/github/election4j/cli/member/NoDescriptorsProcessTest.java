@@ -33,7 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class NoDescriptorsProcessTest {
 
-  /** The number of file descriptors that the member can still open after its limit is set. */
+  /**
+   * The number of file descriptors that the member can still open after the test has lowered the
+   * descriptor limit.
+   */
   private static final int LEFT = 3;
 
   private static final Path PRLIMIT = Path.of("/usr/bin/prlimit");
@@ -42,8 +45,8 @@ class NoDescriptorsProcessTest {
 
   @Test
   @DisplayName(
-      "A member that runs out of file descriptors keeps leading, warns once, and accepts"
-          + " connections again when some are free")
+      "A leader that runs out of file descriptors keeps leading, warns once, and accepts"
+          + " connections again when descriptors are freed")
   void leadsOn() throws Exception {
     assumeTrue(Files.isExecutable(PRLIMIT), PRLIMIT + " is missing");
     int port = FreePorts.next();
@@ -75,7 +78,10 @@ class NoDescriptorsProcessTest {
     }
   }
 
-  /** Opens connections until the member has no file descriptor left, and then closes them. */
+  /**
+   * Opens connections until the member runs out of file descriptors, and then closes the
+   * connections.
+   */
   private static void exhaust(long pid, long limit, InetSocketAddress member) throws IOException {
     List<Socket> strangers = new ArrayList<>();
     try {

@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each case runs in its own process, because a JVM reads the location of its hosts file and its DNS
- * cache times only once.
+ * Tests DNS names in {@code --replicas}. Each case runs in a separate process, because a JVM reads
+ * the hosts file location and the DNS cache times only once.
  */
 @DisplayName("DNS names in the --replicas option")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "reads the host name from /proc")
@@ -141,7 +141,7 @@ class ReplicaNamesProcessTest {
     "-Dsun.net.inetaddr.stale.ttl=10, east:1, 51s"
   })
   @DisplayName(
-      "The default of replica-staleness allows for the JVM's DNS cache time, and is zero for"
+      "The default replica-staleness allows for the JVM's DNS cache time, and is zero for"
           + " localhost")
   void defaultStaleness(String javaOptions, String replicas, String expected) throws Exception {
     assertEquals(expected, staleness(election(javaOptions, "run --check --replicas " + replicas)));
@@ -149,8 +149,8 @@ class ReplicaNamesProcessTest {
 
   @Test
   @DisplayName(
-      "If replica-staleness is shorter than the JVM's DNS cache time, it is raised with a warning,"
-          + " except for localhost")
+      "A replica-staleness below the JVM's DNS cache time is raised with a warning, unless"
+          + " the replica list is localhost")
   void raisedStaleness() throws Exception {
     String line = "run --check --replica-staleness 0ms --replicas ";
     Result raised = election("", line + "east:1");

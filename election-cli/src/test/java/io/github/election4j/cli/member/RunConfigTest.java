@@ -39,7 +39,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** These tests start no member. {@code RunProcessTest} starts a member with an options file. */
+/**
+ * Tests options files without starting a member. {@code RunProcessTest} covers starting a member
+ * with an options file.
+ */
 @DisplayName("The validation of an options file by election run --check")
 class RunConfigTest {
 
@@ -83,8 +86,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "election run --check reports all errors of an options file at once, in order and with their"
-          + " line numbers")
+      "election run --check reports all errors in an options file at once, in order and with"
+          + " their line numbers")
   void reportsAllFaults() throws Exception {
     Files.writeString(
         file,
@@ -163,8 +166,8 @@ class RunConfigTest {
         "expect = 3 discover = web:1"
       })
   @DisplayName(
-      "election run --check explains a malformed entry of an options file, such as a path with"
-          + " quotes, a tilde or a trailing comment")
+      "election run --check explains a malformed entry in an options file, such as a path"
+          + " with quotes, a tilde or a trailing comment")
   void namesOtherForms(String line) throws Exception {
     Files.writeString(file, line + "\n");
     assertEquals(2, check(Map.of(), "--id", "a"));
@@ -188,8 +191,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "election run --check refuses a file that is not an options file, without printing its"
-          + " content")
+      "election run --check refuses a file that is not an options file, and does not print"
+          + " the file's content")
   void keepsSecrets() throws Exception {
     Files.writeString(file, "SECRET0000000\n".repeat(3) + "s3\ns4\ns5\ns6\ns7\ns8\n");
     assertEquals(2, check(Map.of(), "--id", "a"));
@@ -248,8 +251,8 @@ class RunConfigTest {
         "state = /v¶member = a=http://h:1 | 2"
       })
   @DisplayName(
-      "election run --check rejects an options file entry that would be misinterpreted, and reports"
-          + " its line number and the expected format")
+      "election run --check rejects an options file entry that would be misinterpreted, and"
+          + " reports the line number and expected format")
   void refusesMisreadings(String text, int line) throws Exception {
     Files.writeString(file, text.replace('¶', '\n'));
     assertEquals(2, check(Map.of(), "--id", "a"));
@@ -284,8 +287,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "A member list that consists of one member and a trailing comma is rejected, whether it comes"
-          + " from a file, a variable or an option")
+      "A member list that consists of one member and a trailing comma is rejected in a file,"
+          + " an environment variable or an option")
   void cutList() throws Exception {
     Files.writeString(file, "state = v\nmember = a=127.0.0.1:1,\n");
 
@@ -359,8 +362,8 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "If election run --check rejects the path of the state directory but that directory exists,"
-          + " it advises moving the directory")
+      "If election run --check rejects the path of an existing state directory, the error"
+          + " advises moving the directory")
   void namesExistingState() throws Exception {
     Path literal = Files.createDirectory(folder.resolve("\"q\""));
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = " + literal);

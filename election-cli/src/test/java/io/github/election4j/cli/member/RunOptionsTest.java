@@ -47,8 +47,8 @@ class RunOptionsTest {
     "--timing wide --stretch-up-to 9s, 9000"
   })
   @DisplayName(
-      "The limit for adaptive timeouts is --stretch-up-to or 2 s by default, and --timing or"
-          + " --lease alone keeps the timeouts fixed")
+      "Adaptive timeouts grow up to --stretch-up-to (2 s by default), and stay fixed if only"
+          + " --timing or --lease is given")
   void ceiling(String options, long millis) throws UsageException {
     String words = "--id a --member a=127.0.0.1:1 --state unused " + options;
     Arguments arguments = RunOptions.all().parse(List.of(words.split(" ")), Map.of());

@@ -86,8 +86,8 @@ class RunProcessTest {
 
   @Test
   @DisplayName(
-      "election run warns if the state directory contains state only for groups other than the"
-          + " requested groups")
+      "election run warns if the state directory contains state for other groups but for"
+          + " none of the requested groups")
   void warnsOfMistypedGroup() throws Exception {
     assertEquals(List.of(), warningsOfGroups("--group", "nightly"));
     assertEquals(List.of(), warningsOfGroups("--group", "added", "--group", "nightly"));
@@ -217,7 +217,8 @@ class RunProcessTest {
 
   @Test
   @DisplayName(
-      "A sole member that is killed and restarted becomes the leader in a higher term than before")
+      "The only member of a cluster becomes the leader in a higher term after it is killed"
+          + " and restarted")
   void remembersTheTerm() throws Exception {
     long first = runUntilItLeads();
     long second = runUntilItLeads();

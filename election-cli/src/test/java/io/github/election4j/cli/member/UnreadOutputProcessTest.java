@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@DisplayName("A member on one processor whose output nobody reads")
+@DisplayName("A member that runs on one processor and whose output is not read")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class UnreadOutputProcessTest {
@@ -52,7 +52,7 @@ class UnreadOutputProcessTest {
     try (ElectionImage election = start(unread, List.of("--json"))) {
       awaitLeader();
       for (int times = 0; times < 3; times++) {
-        // A sole voter keeps its leadership, however busy the machine is.
+        // A sole voter keeps its leadership no matter how busy the machine is.
         assertTrue(StatusQuery.leads(address));
       }
       assertSucceeds(operator("status"));

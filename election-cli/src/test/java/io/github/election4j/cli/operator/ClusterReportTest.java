@@ -73,8 +73,8 @@ class ClusterReportTest {
 
   @Test
   @DisplayName(
-      "election status reports a leader only if a majority of all configured voters confirms it,"
-          + " not just a majority of the queried members")
+      "election status reports a leader only if confirmed by a majority of all configured"
+          + " voters, not just of the queried members")
   void countsVoters() {
     ClusterReport report =
         new ClusterReport(List.of(Answers.leader("a", 4), Answers.follower("x", 4, "a")));
@@ -232,8 +232,8 @@ class ClusterReportTest {
 
   @Test
   @DisplayName(
-      "election status prints a member's warning even if there is no leader and the type of the"
-          + " warning is unknown")
+      "election status prints a member's warning even if there is no leader and the"
+          + " warning's type is unknown")
   void unknownCaution() {
     PeersReply peers = new PeersReply("b", Optional.empty(), List.of(), Map.of("caution-new", 1L));
     ClusterReport report = new ClusterReport(List.of(Answers.follower("b", 4, "a").with(peers)));

@@ -118,8 +118,8 @@ class GatesTest {
 
   @Test
   @DisplayName(
-      "election status --all warns if a member's initial member list would let it form a second"
-          + " cluster, until it is restarted as a joining member")
+      "election status --all warns that a member's initial member list could form a second"
+          + " cluster, until that member restarts as joining")
   void outgrownFounder() throws Exception {
     for (String group : GROUPS) {
       members.put(
@@ -158,8 +158,8 @@ class GatesTest {
           + " removed and added again")
   void voterHasLostItsDisk() throws Exception {
     startAll();
-    // The leader records the identity of a member's disk together with the member's priority, so
-    // wait until the priority appears.
+    // The leader records a member's disk identity together with the member's priority, so wait
+    // until the priority appears.
     Member recorded = Member.of("c", addresses.get("c")).withPriority(PRIORITY);
     Await.until(
         "all have the disk of c on record",
@@ -226,8 +226,8 @@ class GatesTest {
 
   @Test
   @DisplayName(
-      "election health --voter succeeds for a voter without a leader, but only if the voter has"
-          + " previously received a configuration from a leader")
+      "Without a leader, election health --voter succeeds only if the voter has previously"
+          + " received a configuration from a leader")
   void voterWithoutLeader() throws Exception {
     members.put("new", builder("a", "new", "a").start());
     await(1, "a", "health --voter --group new", "no configuration");

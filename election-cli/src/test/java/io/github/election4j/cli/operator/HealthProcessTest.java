@@ -27,8 +27,8 @@ class HealthProcessTest {
   @TempDir private Path folder;
 
   /**
-   * Runs {@code election health} with an empty environment and without the launcher, which needs a
-   * shell.
+   * Runs {@code election health} with an empty environment. The launcher script is bypassed,
+   * because the script needs a shell.
    */
   private static ElectionImage.Result probe(String member, String... options) throws Exception {
     List<String> words =

@@ -139,8 +139,8 @@ class HealthSubcommandTest {
 
   @Test
   @DisplayName(
-      "The liveness check of election health succeeds even for the wrong group, but the --ready"
-          + " check fails")
+      "If the wrong group is given, election health still passes the liveness check, but"
+          + " fails the --ready check")
   void groupOfTheEnvironment() {
     try (Election member = start("a", Map.of("a", first))) {
       Await.until("it leads", member::isLeader);

@@ -134,8 +134,8 @@ class ManyGroupsTest {
 
   @Test
   @DisplayName(
-      "election members replace gives the new member the top priority in an equal share of the"
-          + " groups, even if a first attempt timed out")
+      "election members replace gives the new member the top priority in its share of the"
+          + " groups, even after a timed-out attempt")
   void replaces() throws Exception {
     bootstrap((id, builder) -> builder);
     String[] replace = {"replace", "c", text("d")};
@@ -177,8 +177,8 @@ class ManyGroupsTest {
 
   @Test
   @DisplayName(
-      "With many groups, election members replace can replace a member with itself to restore its"
-          + " vote after a disk loss")
+      "With many groups, election members replace can replace a member with itself to"
+          + " restore the member's vote after a disk loss")
   void readmits() throws Exception {
     bootstrap((id, builder) -> id.equals("c") ? builder.priority(0) : builder);
     Election.closeAll(running.get("c"));
@@ -207,8 +207,8 @@ class ManyGroupsTest {
 
   @Test
   @DisplayName(
-      "With many groups, election members replace does not remove a member that is replaced with"
-          + " itself and still has its vote")
+      "With many groups, election members replace does not remove a member that is replaced"
+          + " with itself and is still a voter")
   void skipsFinishedGroups() throws Exception {
     // A minimum quorum of 3 makes each leader refuse to remove a member.
     bootstrap((id, builder) -> builder.minimumQuorum(3));

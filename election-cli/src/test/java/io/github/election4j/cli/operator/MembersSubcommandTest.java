@@ -84,7 +84,7 @@ class MembersSubcommandTest {
       for (String member : List.of("a", "b", "c")) {
         builder.member(member, addresses.get(member));
       }
-      // The higher priority makes member a the first leader.
+      // The higher priority makes member "a" the first leader.
       start(id, builder.priority(id.equals("a") ? 9 : 2));
     }
   }
@@ -122,8 +122,8 @@ class MembersSubcommandTest {
 
   @Test
   @DisplayName(
-      "election members list prints the members of the leader's configuration, as a table or as"
-          + " JSON")
+      "election members list prints the members in the leader's configuration, as a table or"
+          + " as JSON")
   void lists() throws Exception {
     bootstrap("a", "b", "c");
     Election leader = leader();
@@ -143,7 +143,8 @@ class MembersSubcommandTest {
 
   @Test
   @DisplayName(
-      "election members can add an observer, promote the observer to a voter, and remove it again")
+      "election members can add an observer, promote the observer to a voter, and remove the"
+          + " member again")
   void adds() throws Exception {
     bootstrap("a", "b", "c");
     join("d");
@@ -184,8 +185,8 @@ class MembersSubcommandTest {
     Election old = leader();
     assertEquals(0, run("remove", id(old)), this::messages);
     assertFalse(old.isLeader());
-    // The new leader has confirmed the removal, but the old leader learns of it only with the next
-    // heartbeat.
+    // The new leader has confirmed the removal, but the old leader does not learn of the removal
+    // until the next heartbeat.
     Await.until("it is an observer", () -> old.status().role() == Role.OBSERVER);
     assertFalse(members(leader()).contains(id(old)));
   }
@@ -290,9 +291,9 @@ class MembersSubcommandTest {
   }
 
   /**
-   * The command queries the leader for the health of member c, and requests the removal if no reply
-   * arrives within 2 s. This test therefore depends on real time. {@link RemovalTest} tests the
-   * same rule without a clock.
+   * This test depends on real time: the command queries the leader for the health of member {@code
+   * c}, and requests the removal if no reply arrives within 2 s. {@link RemovalTest} tests the same
+   * rule without a clock.
    */
   @Test
   @Tag("real-time")
@@ -324,7 +325,10 @@ class MembersSubcommandTest {
     assertStays("a", "b", "c");
   }
 
-  /** Starts three members, and waits until member a leads. Members b and c are not eligible. */
+  /**
+   * Starts three members, and waits until member {@code a} leads. Members {@code b} and {@code c}
+   * are not eligible to lead.
+   */
   private void bootstrapLedByA() {
     bootstrap("a", "b", "c");
     running.get("b").eligible(false);
@@ -335,8 +339,8 @@ class MembersSubcommandTest {
   }
 
   /**
-   * Repeats the command until it prints the expected error message, because how far a membership
-   * change progresses before the timeout depends on the machine's load.
+   * Repeats the command until the expected error message is printed. Retries are needed because,
+   * depending on the machine's load, a membership change may time out at a different step.
    */
   private void awaitRefusal(String entry, String... words) {
     String[] withTimeout =
@@ -345,8 +349,9 @@ class MembersSubcommandTest {
   }
 
   /**
-   * Checks that the members remain {@code ids}. A few heartbeats suffice, because a leader applies
-   * a pending change at the first reply that allows it.
+   * Asserts that the member list stays equal to {@code ids} for a few heartbeats. This is long
+   * enough, because a leader applies a pending change as soon as a heartbeat reply permits the
+   * change.
    */
   private void assertStays(String... ids) {
     Await.until(
@@ -378,7 +383,7 @@ class MembersSubcommandTest {
   }
 
   /**
-   * Runs the command, and returns its exit status and messages without the parts that differ
+   * Runs the command, and returns the exit status and the messages, without the parts that differ
    * between runs and systems.
    */
   private String refusal(String... words) {
@@ -414,8 +419,8 @@ class MembersSubcommandTest {
 
   @Test
   @DisplayName(
-      "Without a leader, election members exits with status 1, but its list action still prints a"
-          + " reachable member's configuration")
+      "Without a leader, election members exits with status 1, but election members list"
+          + " still prints a reachable member's configuration")
   void noLeader() throws Exception {
     bootstrap("a");
     assertEquals(1, run("list"));

@@ -41,8 +41,8 @@ class NoAnswerTest {
   @ParameterizedTest
   @MethodSource("failures")
   @DisplayName(
-      "The error message for a failed request includes advice that depends on the type of the"
-          + " exception or of its cause")
+      "The error message for a failed request includes advice based on the type of the"
+          + " exception or of the exception's cause")
   void remedies(IOException failure, String entry) {
     String remedy = Client.NoAnswer.of(failure, false).remedy().orElseThrow();
     assertWording("no answer: " + entry, remedy);

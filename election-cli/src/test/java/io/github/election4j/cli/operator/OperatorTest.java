@@ -114,8 +114,8 @@ class OperatorTest {
       value = AllowAdmin.class,
       names = {"NONE", "TLS"})
   @DisplayName(
-      "An admin command prints the reason and exits with status 1 if the member does not accept"
-          + " admin commands from this client")
+      "An admin command prints the reason and exits with status 1 if the member does not"
+          + " accept admin commands from the client")
   void refused(AllowAdmin allowAdmin) throws Exception {
     try (Election election = start(allowAdmin)) {
       long term = election.status().term();
@@ -138,8 +138,8 @@ class OperatorTest {
   @DisplayName(
       "An admin command prints the reason and exits with status 1 if no member is reachable")
   void nobody() throws Exception {
-    // Poll, because the command searches for the leader until its timeout, and reports a different
-    // reason if a pause of the machine uses up that timeout.
+    // Poll, because the command searches for the leader until the timeout expires, and reports a
+    // different reason if a machine stall uses up the timeout.
     awaitWording(
         "admin: none reachable",
         () -> {

@@ -112,7 +112,9 @@ class RecoverSubcommandTest {
   }
 
   @Test
-  @DisplayName("election recover --era N continues with terms above N * 2^40, and rejects N = 0")
+  @DisplayName(
+      "After election recover --era N, the cluster uses terms above N * 2^40, and --era 0 is"
+          + " rejected")
   void era() throws Exception {
     survivor().close();
     assertEquals(2, recover("--members", "a=" + a, "--era", "0"));
@@ -201,8 +203,8 @@ class RecoverSubcommandTest {
 
   @Test
   @DisplayName(
-      "election recover rejects a member list that omits the member that owns the state directory,"
-          + " and reports that member's id")
+      "election recover rejects a member list that omits the state directory's owner, and"
+          + " reports the owner's id")
   void withoutOwner() throws Exception {
     survivor().close();
     assertEquals(1, recover("--members", "b=" + b));

@@ -23,7 +23,8 @@ class RemovalTest {
   private static final MemberAnswer LEADER = Answers.leader("a", 4);
 
   @Test
-  @DisplayName("The removal of a healthy voter is postponed until its replacement is a voter")
+  @DisplayName(
+      "The removal of a healthy voter is postponed until the replacement member has become a voter")
   void addsFirst() {
     assertEquals(
         Optional.of(members("a", "b", "d", "c")),
@@ -31,7 +32,7 @@ class RemovalTest {
   }
 
   @Test
-  @DisplayName("The removal of an unreachable voter does not wait for its replacement")
+  @DisplayName("The removal of an unreachable voter does not wait for the replacement member")
   void unreachable() {
     assertEquals(
         Optional.empty(),
@@ -45,7 +46,10 @@ class RemovalTest {
     assertEquals(Optional.empty(), removalFor("a", "b").preparation(leaderWith(Optional.empty())));
   }
 
-  /** Returns the change from the voters a, b and c to the members {@code wanted}. */
+  /**
+   * Returns the {@code Removal} for a membership change from the voters {@code a}, {@code b} and
+   * {@code c} to the members {@code wanted}.
+   */
   private static Removal removalFor(String... wanted) {
     return new Removal(LEADER.status().orElseThrow().configuration(), members(wanted));
   }

@@ -77,8 +77,8 @@ class ReplicasTest {
   }
 
   /**
-   * Returns a builder with short timeouts. They keep the bootstrap short, but a pause of the
-   * machine may cause a failover.
+   * Returns a builder with short timeouts. These timeouts speed up the bootstrap, but a machine
+   * stall may cause a failover.
    */
   private ElectionBuilder replica() {
     return Election.builderFrom(Map.of("replicas", list, "replica-staleness", "0")::get)
@@ -120,8 +120,8 @@ class ReplicasTest {
   }
 
   /**
-   * Returns the sentence of the output that contains the first replica's diagnosis of the last
-   * replica.
+   * Returns the sentence in the output in which the first replica explains why it is waiting for
+   * the last replica. Addresses and numbers are masked.
    */
   private String diagnosis() {
     return printed()
@@ -132,8 +132,7 @@ class ReplicasTest {
   }
 
   /**
-   * Polls until the command succeeds and {@code isRightFor} accepts the address of the current
-   * leader.
+   * Polls until the command succeeds and {@code isRightFor} accepts the current leader's address.
    */
   private void awaitSuccess(String line, Predicate<String> isRightFor) {
     Await.until(
@@ -293,8 +292,8 @@ class ReplicasTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "All groups of one process use the same address from the replica list, and election status"
-          + " --all finds them at that address")
+      "All groups in one process use the same address from the replica list, and election"
+          + " status --all finds the groups at that address")
   void groups() throws Exception {
     list(2);
     List<ElectionBuilder> groups =
@@ -308,7 +307,7 @@ class ReplicasTest {
   }
 
   /**
-   * Returns a builder for a replica that starts at the address {@code first}. Its replica list
+   * Returns a builder for a replica that starts at the address {@code first}. The replica list
    * changes to {@link #addresses} when {@code published} completes.
    */
   private ElectionBuilder listedLater(String first, CompletableFuture<?> published) {
@@ -361,8 +360,8 @@ class ReplicasTest {
 
   @Test
   @DisplayName(
-      "election health finds a replica whose address in the replica list has changed while its bind"
-          + " address stayed the same")
+      "election health finds a replica whose listed address has changed while the bind"
+          + " address has stayed the same")
   void boundElsewhere() {
     list(1);
     List<String> first = List.of(FreePorts.nextAddress());
@@ -379,8 +378,8 @@ class ReplicasTest {
 
   @Test
   @DisplayName(
-      "If a replica's status reply omits the addresses, the election command derives them from the"
-          + " member ids")
+      "If a replica's status reply omits the member addresses, the election command derives"
+          + " the addresses from the member ids")
   void answers() throws Exception {
     list(1);
     start(1);

@@ -70,8 +70,8 @@ class RetireSubcommandTest {
 
   @Test
   @DisplayName(
-      "election retire removes the given groups from the state directory, and reports the groups"
-          + " that it did not find")
+      "election retire removes the given groups from the state directory, and reports any"
+          + " groups that were not found")
   void given() throws Exception {
     Path file = Files.writeString(folder.resolve("groups"), "g3\ng4\ng9\n");
     assertEquals(0, retire("--group", "g2", "--groups", file.toString()), this::messages);
@@ -86,8 +86,8 @@ class RetireSubcommandTest {
 
   @Test
   @DisplayName(
-      "election retire --all-except removes all groups except the given ones, but removes nothing"
-          + " if a given group is not in the state directory")
+      "election retire --all-except removes all groups except the given groups, but removes"
+          + " nothing if a given group is missing")
   void allExcept() throws Exception {
     assertEquals(1, retire("--all-except", "--group", "g1", "--group", "g22"));
     assertWording("retire: unknown group to keep", messages());

@@ -63,7 +63,7 @@ class StatusSubcommandTest {
   }
 
   @Test
-  @DisplayName("election status --watch exits when the reader of its output has closed the pipe")
+  @DisplayName("election status --watch exits when its output pipe has been closed by the reader")
   void endsUnread() throws Exception {
     OutputStream closed =
         new OutputStream() {
@@ -115,7 +115,7 @@ class StatusSubcommandTest {
         () -> status("a") == 0 && isConfirmedBy(3) && text().lines().count() == 6,
         this::text);
 
-    // The leader may change on a busy machine, so each step queries it again.
+    // The leader may change on a busy machine, so each step looks up the current leader.
     String dead = members.get("a").awaitLeader(Duration.ofMinutes(1)).id().equals("c") ? "b" : "c";
     members.get(dead).close();
     String missed = ": '%s' at %s: ".formatted(dead, addresses.get(dead));
@@ -192,8 +192,8 @@ class StatusSubcommandTest {
 
   /**
    * Returns whether the output reports that {@code voters} of the three voters confirm the leader.
-   * The pattern does not match a member's diagnosis, which also contains a number of voters but has
-   * a colon after the member id.
+   * A member's diagnosis contains a voter count too, but the pattern does not match the diagnosis,
+   * which has a colon after the member id.
    */
   private boolean isConfirmedBy(int voters) {
     return Pattern.compile("(?m)(^|  )[abc] \\w.* %d of 3".formatted(voters))

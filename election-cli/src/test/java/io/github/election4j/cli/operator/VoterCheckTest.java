@@ -56,8 +56,8 @@ class VoterCheckTest {
   }
 
   /**
-   * Returns the status replies of a cluster whose leader is member a. {@code members} lists ids
-   * with optional attributes, as in "a b:witness c:observer".
+   * Returns the status replies of a cluster whose leader is member {@code a}. {@code members} lists
+   * ids with optional attributes, as in "a b:witness c:observer".
    */
   private static MemberAnswer[] cluster(String members) {
     List<ConfigurationMember> all =
@@ -107,8 +107,8 @@ class VoterCheckTest {
         "a b c d:observer:ineligible"
       })
   @DisplayName(
-      "election status --all accepts a cluster that is as fault-tolerant as its size and its"
-          + " priority-0 members permit")
+      "election status --all accepts a cluster that is as fault-tolerant as possible, given"
+          + " its size and its priority-0 members")
   void survivesAsFarAsPossible(String members) {
     assertEquals("", missing(cluster(members)));
   }
@@ -142,8 +142,8 @@ class VoterCheckTest {
 
   @Test
   @DisplayName(
-      "In a cluster of replicas, election status --all accepts an eligible observer as a possible"
-          + " next leader, because it can be promoted")
+      "In a cluster of replicas, election status --all counts an eligible observer as a"
+          + " possible next leader, since observers can be promoted")
   void replicaMayFollow() {
     assertEquals("", missing(replicas("a b:ineligible c:ineligible d:observer")));
     assertWording("--all: ineligible replica", missing(replicas("a b:observer:ineligible")));
@@ -221,7 +221,8 @@ class VoterCheckTest {
 
   @Test
   @DisplayName(
-      "election status --all fails if the leader or a voter reports that heartbeats do not arrive")
+      "election status --all fails if the leader or a voter reports that heartbeats are not"
+          + " getting through")
   void needsHeartbeats() {
     PeerReport.Contact never = new PeerReport.Contact(OptionalLong.empty(), OptionalLong.empty());
     PeerReport unreached = new PeerReport("c", "h:c", never, Optional.of("timed out"), false);

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ControlGroupTest {
 
   /**
-   * An ordinary folder that imitates the files of a control group, without the kernel's behaviour.
+   * Returns a {@code ControlGroup} that is backed by an ordinary folder. The folder has the files
+   * of a cgroup, but none of the kernel's behaviour.
    */
   @TempDir private Path folder;
 
@@ -70,8 +71,8 @@ class ControlGroupTest {
 
   @Test
   @DisplayName(
-      "ControlGroup.makeBelow() returns an empty result and removes the new directory if it is not"
-          + " a usable cgroup")
+      "If a newly created directory is not a usable cgroup, ControlGroup.makeBelow() removes"
+          + " the directory and returns an empty result")
   void incomplete() throws Exception {
     assertEquals(Optional.empty(), ControlGroup.makeBelow(folder));
     try (var left = Files.list(folder)) {
@@ -94,8 +95,8 @@ class ControlGroupTest {
 
   @Test
   @DisplayName(
-      "On a real cgroup, ControlGroup.kill() kills an added process together with its child"
-          + " process")
+      "On a real cgroup, ControlGroup.kill() kills an added process together with that"
+          + " process's child")
   void real() throws Exception {
     Optional<ControlGroup> made = ControlGroup.make();
     Assumptions.assumeTrue(made.isPresent(), "no control group can be made here");

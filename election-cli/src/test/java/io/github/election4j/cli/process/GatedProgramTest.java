@@ -27,7 +27,7 @@ class GatedProgramTest {
   private static final List<String> ARGUMENTS =
       List.of("*", "", "two words", "{\"k\":\"v w\"}", "\"quoted\"", "a b\\", "a\\\"b", "$HOME");
 
-  /** Prints the first byte of its input, and its arguments. */
+  /** A program that prints the first byte of standard input and the program arguments. */
   static final class Echo {
 
     private Echo() {}
@@ -57,7 +57,7 @@ class GatedProgramTest {
   @EnumSource(names = {"OTHER_UNIX", "WINDOWS"})
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs cat")
   @DisplayName(
-      "The standard input of a supervised program is empty even on a system without /proc or"
+      "A supervised program's standard input is empty even on a system without /proc or"
           + " without a shell")
   void emptyInput(HostSystem host) throws Exception {
     assertEquals(List.of(), run(List.of("cat"), host));

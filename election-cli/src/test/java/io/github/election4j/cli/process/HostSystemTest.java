@@ -16,8 +16,8 @@ class HostSystemTest {
 
   @Test
   @DisplayName(
-      "Unix paths such as /proc and /dev/shm are not used on Windows, where any user could have"
-          + " created them")
+      "Unix paths such as /proc and /dev/shm are not used on Windows, where any user could"
+          + " have created those paths")
   void windows() {
     assertEquals(Optional.empty(), HostSystem.WINDOWS.shell("sh"));
     assertEquals(Optional.empty(), HostSystem.WINDOWS.proc("self"));

@@ -18,8 +18,8 @@ class LeaderProgramTest {
   @ParameterizedTest
   @CsvSource({"8, 2", "120, 30", "490, 50", "1636, 50"})
   @DisplayName(
-      "The leader extends the supervised program's deadline after a quarter of the remaining lease,"
-          + " or after a heartbeat interval if sooner")
+      "The leader renews the supervised program's deadline after a quarter of the remaining"
+          + " lease, and at least once per heartbeat interval")
   void renewals(long leftMillis, long waitMillis) {
     assertEquals(
         Duration.ofMillis(waitMillis).toNanos(),

@@ -11,10 +11,10 @@ import java.util.function.Function;
 
 /**
  * Checks the parsers for the lines that the command reads from its other processes. A parser must
- * accept a line or throw {@link IllegalArgumentException}, and an accepted event must be equal
- * after it is written and parsed again. {@link LinesFuzzTest} supplies random lines. The
- * coverage-guided fuzzer of the profile {@code fuzzing} supplies more, and finds {@code
- * fuzzerTestOneInput} by its name.
+ * accept a line or throw {@link IllegalArgumentException}, and an accepted event must be unchanged
+ * after being written and parsed again. {@link LinesFuzzTest} supplies random lines. The
+ * coverage-guided fuzzer in the {@code fuzzing} profile supplies more lines, and finds {@code
+ * fuzzerTestOneInput} by name.
  */
 public final class LinesFuzzTarget {
 

@@ -44,7 +44,8 @@ class OtherSystemProcessTest {
     words.addAll(
         List.of("--", "sh", "-c", "cat; printf '[%s]' \"$@\"; echo", "sh", "*", "", "\"a b\""));
     ProcessBuilder builder = new ProcessBuilder(OwnLauncher.words(Main.class, words));
-    // The supervisor process inherits this variable, so it detects the same operating system.
+    // The supervisor process inherits this variable, so the supervisor detects the same operating
+    // system as the member.
     builder.environment().put("JAVA_TOOL_OPTIONS", "-Dos.name=" + system);
     try (ElectionImage member = ElectionImage.start(builder)) {
       ElectionImage.Result result = member.awaitEnd();

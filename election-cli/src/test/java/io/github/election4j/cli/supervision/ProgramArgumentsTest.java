@@ -18,8 +18,8 @@ class ProgramArgumentsTest {
 
   @Test
   @DisplayName(
-      "Program arguments of any length reach the supervisor process unchanged, and the message that"
-          + " follows them is still readable")
+      "Program arguments of any length reach the supervisor process unchanged, and the next"
+          + " message is still readable")
   void roundTrip() throws Exception {
     List<String> words =
         List.of("job", "", "lib/*", "{\"k\":\"v w\"}", "é\n😀", "x".repeat(100_000));

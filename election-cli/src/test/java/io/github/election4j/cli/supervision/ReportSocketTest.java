@@ -25,8 +25,8 @@ class ReportSocketTest {
   @Test
   @DisabledOnOs(OS.WINDOWS)
   @DisplayName(
-      "The socket for the supervisor process is created in a private directory, which is deleted"
-          + " once the supervisor has connected")
+      "The supervisor's socket is created in a private directory, which is deleted once the"
+          + " supervisor has connected")
   void privately() throws Exception {
     try (ReportSocket socket = ReportSocket.open()) {
       Path directory = socket.path().getParent();

@@ -167,7 +167,7 @@ class SupervisionTest {
     instruct(new SupervisorMessage(Kind.END, "g", 0, 0, ""));
     SupervisorMessage report = next();
     if (report.kind() == Kind.STUCK) {
-      // If the machine has paused, the supervisor reports STUCK before it reports ENDED.
+      // If the machine has stalled, the supervisor reports STUCK before ENDED.
       assertTrue(System.nanoTime() - start >= ProgramProcesses.KILL_TIMEOUT.toNanos());
       report = next();
     }
@@ -236,8 +236,8 @@ class SupervisionTest {
 
   @Test
   @DisplayName(
-      "When the supervisor receives a signal, it terminates the program and stops after the"
-          + " member's process has exited")
+      "On a signal, the supervisor terminates the program, and stops once the member's"
+          + " process has exited")
   void signal() throws Exception {
     supervise(TIMEOUT, "exec sleep 1000");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));

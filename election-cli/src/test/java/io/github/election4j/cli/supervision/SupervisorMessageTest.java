@@ -17,7 +17,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A message between a member and the supervisor of its program")
+@DisplayName("The messages between a member and the supervisor process")
 class SupervisorMessageTest {
 
   @Test
@@ -32,8 +32,8 @@ class SupervisorMessageTest {
 
   @Test
   @DisplayName(
-      "SupervisorMessage.read() throws an IOException if the message is truncated or its kind is"
-          + " unknown")
+      "SupervisorMessage.read() throws an IOException if the message is truncated or of an"
+          + " unknown kind")
   void damaged() throws IOException {
     byte[] bytes = bytes(new SupervisorMessage(Kind.RUN, "g", 7, 8, ""));
     for (int length = 0; length < bytes.length; length++) {

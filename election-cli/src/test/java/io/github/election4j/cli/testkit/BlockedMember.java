@@ -21,10 +21,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * An application in which all user code blocks: the task, the listener, the application's own
- * virtual threads, and the log. A platform thread records the member's state in a file, which is
- * not blocked.
+ * virtual threads, and the log. A separate platform thread, which is not blocked, records the member's state in a file.
  *
- * <p>This class is in a package that belongs to no module, so that an image can run it from the
+ * <p>This class is in a package that belongs to no module, so that a jlink image can run the class from the
  * class path.
  */
 public final class BlockedMember {
@@ -85,8 +84,8 @@ public final class BlockedMember {
   }
 
   /**
-   * Blocks forever, because nobody opens the other end of the pipe. A virtual thread keeps its
-   * carrier thread while it is blocked here.
+   * Blocks forever, because nobody opens the other end of the pipe. A virtual thread that blocks
+   * here does not release its carrier thread.
    */
   private void blockOnFile() {
     try (FileInputStream stream = new FileInputStream(fifo.toFile())) {

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
- * Captures standard error during a test class, and prints it if a test fails. Every class that
- * starts members in this JVM needs this extension, because the command's loggers ignore the build's
- * logging configuration.
+ * Captures standard error while a test class runs, and prints the captured output if a test fails.
+ * Every class that starts members in this JVM needs this extension, because the command's loggers
+ * ignore the build's logging configuration.
  */
 public final class CapturedLog implements BeforeAllCallback, AfterAllCallback, TestWatcher {
 
@@ -24,14 +24,14 @@ public final class CapturedLog implements BeforeAllCallback, AfterAllCallback, T
   private static final ByteArrayOutputStream WRITTEN = new ByteArrayOutputStream();
 
   /**
-   * The number of test classes that are capturing now. Concurrent classes overlap when one JVM runs
-   * them all, so only the last class restores the stream.
+   * The number of test classes that are currently capturing standard error. Test classes can run
+   * concurrently in one JVM, so only the last class to finish restores the original stream.
    */
   private static final AtomicInteger CLASSES = new AtomicInteger();
 
   /**
-   * Returns the lines that were captured since the start of the test class, or since its last
-   * failed test.
+   * Returns the lines that were captured since the test class started, or since the most recent
+   * test failure.
    */
   public String text() {
     return WRITTEN.toString(StandardCharsets.UTF_8);

@@ -13,14 +13,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Runs commands in this JVM, with timeouts so long that a pause of the machine does not change
- * their result.
+ * Runs commands in this JVM, with timeouts so long that a machine stall does not change a command's
+ * result.
  */
 public final class Commands {
 
   private Commands() {}
 
-  /** Runs a command, waits until all its messages are written, and returns its exit status. */
+  /**
+   * Runs a command, waits until all of the command's messages are written, and returns the exit
+   * status.
+   */
   public static int run(CommandLine commandLine, List<String> words) {
     try {
       int status = commandLine.run(words);
@@ -34,8 +37,8 @@ public final class Commands {
 
   /**
    * Runs a command that sends requests to members. Adds a {@code --timeout} of one minute unless
-   * {@code words} contains that option, because a pause of the machine can exceed the default
-   * request timeout.
+   * {@code words} contains that option, because a machine stall can exceed the default request
+   * timeout.
    */
   public static int runPatiently(CommandLine commandLine, List<String> words) {
     if (words.stream().anyMatch(word -> word.startsWith("--timeout"))) {
@@ -46,8 +49,8 @@ public final class Commands {
   }
 
   /**
-   * Waits until all messages are written. Another thread writes them, and {@link
-   * Terminal#flushMessages} waits for only 1 s.
+   * Waits until all messages are written. This is needed because another thread writes the
+   * messages, and {@link Terminal#flushMessages} waits for at most 1 s.
    */
   public static void awaitMessages(Terminal terminal) throws InterruptedException {
     assertTrue(terminal.messageQueue().awaitWritten(Await.TIMEOUT), "the messages are written");

@@ -31,12 +31,12 @@ import java.util.function.Predicate;
 public final class ElectionImage implements AutoCloseable {
 
   /**
-   * The timeout for any wait. It is far longer than any step takes, so it expires only if something
-   * hangs.
+   * The timeout for all waits. The value is far longer than any step takes, so the timeout expires
+   * only if something hangs.
    */
   public static final long TIMEOUT_SECONDS = 60;
 
-  /** Timing options with which a leader keeps its lease on a busy machine. */
+  /** Timing options that let a leader keep its lease on a busy machine. */
   public static final List<String> SLOW_TIMING =
       List.of("--heartbeat", "200ms", "--election-timeout", "1s..2s", "--lease", "1s");
 
@@ -96,17 +96,17 @@ public final class ElectionImage implements AutoCloseable {
   }
 
   /**
-   * Returns the complete command line. It restores the default handling of SIGINT, because a
-   * process that a shell starts in the background ignores SIGINT, and so do its descendants,
-   * including the tests of a build.
+   * Returns the complete command line, including a prefix that restores the default handling of
+   * SIGINT. The prefix is needed because a process that a shell starts in the background ignores
+   * SIGINT, and so do that process's descendants, including a build's tests.
    */
   public static List<String> words(List<String> arguments) {
     List<String> words = new ArrayList<>(List.of("env", "--default-signal=INT"));
     words.add(image().resolve("bin/election").toString());
     words.addAll(arguments);
     if (!arguments.isEmpty() && arguments.getFirst().equals("run")) {
-      // Skip the warm-up (rehearsal). These processes run for only a few seconds, and the warm-up
-      // uses as much processor time as the start-up.
+      // Skip the JVM warm-up. These processes run for only a few seconds, and the warm-up uses as
+      // much processor time as the start-up.
       words.add(words.indexOf("run") + 1, "--no-rehearsal");
     }
     return words;

@@ -21,10 +21,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * A process that fills its heap while a member runs. The member is run either by the command or
- * through the library.
+ * A process that fills its heap while a member runs. The member is either started by {@code election run} or embedded through the library API.
  *
- * <p>This class is in a package that belongs to no module, so that an image can run it from the
+ * <p>This class is in a package that belongs to no module, so that a jlink image can run the class from the
  * class path.
  */
 public final class FullHeap {
@@ -38,20 +37,20 @@ public final class FullHeap {
   private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
 
   /**
-   * How long the heap stays full. This is longer than a lease, and longer than the idle timeout of
-   * the logging thread.
+   * How long the heap stays full. This is longer than a lease, and longer than the logging thread's
+   * idle timeout.
    */
   private static final long FULL_NANOS = Duration.ofSeconds(12).toNanos();
 
   /**
-   * The maximum time to wait for a condition. It is shorter than the test's timeout, so that a
-   * failed test can print this process's log.
+   * The maximum time to wait for a condition. This limit is shorter than the test's timeout, so
+   * that a failed test can print this process's log.
    */
   private static final long TIMEOUT_NANOS = Duration.ofSeconds(40).toNanos();
 
   /**
-   * The objects that fill the heap. Each block references the previous block, so that none is
-   * garbage collected.
+   * One of the objects that fill the heap. Each block references the previous block, so that no
+   * block is garbage collected.
    */
   private record Block(byte[] bytes, Object before) {}
 
@@ -93,9 +92,9 @@ public final class FullHeap {
   }
 
   private void embedded(Path folder, String address) throws Exception {
-    // Initialize the JDK classes behind a record's toString now, because a class whose
-    // initialization fails on a full heap stays unusable. A real application has used these classes
-    // long before.
+    // Initialize the JDK classes that a record's toString() needs now, because a class whose
+    // initialization fails on a full heap stays unusable. A real application would have initialized
+    // these classes long before the heap fills.
     Objects.requireNonNull(new Block(new byte[0], "").toString());
     AtomicBoolean logged = watchLog();
     Election election = start(folder, address);
@@ -110,7 +109,7 @@ public final class FullHeap {
         led + " " + election.isLeader() + " " + election.status().failure().orElse("well"));
     election.close();
     // Cause a second loss of leadership. The first loss may have happened while the heap was full,
-    // when the listener could not create its exception.
+    // when the listener could not allocate the exception that it throws.
     try (Election again = start(folder, address)) {
       await(TIMEOUT_NANOS, again::isLeader);
     }
@@ -143,8 +142,8 @@ public final class FullHeap {
   }
 
   /**
-   * Throws when the leadership is lost. The member then logs a warning, which proves that its log
-   * still works.
+   * A listener that throws when the leadership is lost. The member logs the exception as a warning,
+   * which proves that logging still works.
    */
   private static void failAtTheLoss(Instant at, ElectionEvent event) {
     if (event instanceof ElectionEvent.LeadershipLost) {
@@ -165,7 +164,8 @@ public final class FullHeap {
   }
 
   /**
-   * Allocates all free memory, including memory that other threads release, in ever smaller blocks.
+   * Fills the heap with progressively smaller blocks, including any memory that other threads
+   * release meanwhile.
    */
   private void fill() {
     Object last = this;

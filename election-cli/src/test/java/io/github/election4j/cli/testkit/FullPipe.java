@@ -29,7 +29,10 @@ public final class FullPipe {
     }
   }
 
-  /** Fills the pipe with blocks and then with single bytes, so that not even a short line fits. */
+  /**
+   * A script that fills the pipe, first with blocks and then with single bytes, so that not even a
+   * short line fits.
+   */
   private static final String FILL =
       """
       mkfifo "$0" && exec 3<>"$0"

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * tests store the expected wording of messages. Loopback ports and temporary folders are masked.
  *
  * <p>With {@code -Dgolden.update}, each test that runs writes its own entries and leaves the other
- * entries unchanged. Updating the entries of tests tagged {@code thorough} therefore requires
+ * entries unchanged. Updating the entries for tests tagged {@code thorough} therefore requires
  * {@code -Pthorough}. An unused entry stays until it is deleted by hand.
  */
 public final class Golden {
@@ -40,8 +40,8 @@ public final class Golden {
   private static final String HEADING = "=== ";
 
   /**
-   * With {@code -Dgolden.update} there is no expected text to wait for, so the actual text is
-   * recorded after this delay, measured from the first output.
+   * How long to wait after the first output before recording the actual text. This delay applies
+   * with {@code -Dgolden.update}, where there is no expected text to wait for.
    */
   private static final Duration SETTLING_TIME = Duration.ofSeconds(3);
 
@@ -50,7 +50,7 @@ public final class Golden {
 
   private Golden() {}
 
-  /** Fails unless {@code text} equals the entry {@code name}. */
+  /** Fails unless {@code text} equals the entry {@code name} in {@code command.txt}. */
   public static void assertWording(String name, String text) {
     if (UPDATE) {
       write(escape(name), mask(text));
@@ -60,8 +60,8 @@ public final class Golden {
   }
 
   /**
-   * Polls until {@code text} equals the entry {@code name}. Use this for output that depends on a
-   * changing cluster.
+   * Polls until {@code text} equals the entry {@code name} in {@code command.txt}. Use this method
+   * for output that depends on a changing cluster.
    */
   public static void awaitWording(String name, Supplier<String> text) {
     AtomicReference<String> latest = new AtomicReference<>("");

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds the TCP sockets on which processes listen, from Linux's {@code /proc}. */
+/** Finds the TCP sockets on which processes listen, by reading Linux's {@code /proc}. */
 public final class ListeningSockets {
 
   private static final Path PROCESSES = Path.of("/proc");

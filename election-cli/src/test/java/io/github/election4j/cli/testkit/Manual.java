@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads the manual's pages and examples, by their paths in {@code module-info-docs}. */
+/**
+ * Reads the manual's pages and examples, given their paths relative to {@code module-info-docs}.
+ */
 public final class Manual {
 
   private static final Path FOLDER = Path.of("..", "module-info-docs");
@@ -24,7 +26,10 @@ public final class Manual {
     return Files.readString(FOLDER.resolve(file));
   }
 
-  /** Returns the code block that contains {@code text}. Fails unless the page has exactly one. */
+  /**
+   * Returns the code block that contains {@code text}. Fails unless the page has exactly one such
+   * block.
+   */
   public static String block(String page, String text) throws IOException {
     List<String> blocks =
         BLOCK

@@ -111,8 +111,8 @@ public final class PodApi implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(ElectionImage.words(arguments));
     builder.environment().put("KUBERNETES_SERVICE_HOST", "127.0.0.1");
     builder.environment().put("KUBERNETES_SERVICE_PORT", Integer.toString(listener.getLocalPort()));
-    // This hosts file lacks the machine's host name, so the command finds only the addresses in the
-    // list of pods.
+    // This hosts file omits the machine's host name, so the command finds only the addresses in the
+    // pod list.
     builder
         .environment()
         .put(

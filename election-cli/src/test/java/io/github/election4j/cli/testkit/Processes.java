@@ -6,12 +6,14 @@ package io.github.election4j.cli.testkit;
 
 import io.github.election4j.testkit.Await;
 
-/** Observes processes by their ids. */
+/** Helpers that observe processes by process id. */
 public final class Processes {
 
   private Processes() {}
 
-  /** Waits until a process has exited, even if its parent has not reaped it yet. */
+  /**
+   * Waits until a process has exited. A zombie that its parent has not reaped yet counts as exited.
+   */
   public static void awaitEnd(long pid) {
     Await.until("process %d has ended".formatted(pid), () -> !isRunning(pid));
   }

@@ -21,12 +21,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Runs replicas in this JVM over loopback sockets, and provides them with a replica list that is
- * always up to date.
+ * Runs replicas in this JVM over loopback sockets, with a replica list that is always up to date.
  */
 public final class Replicas implements AutoCloseable {
 
-  /** Adds a test's own settings to the builder of a replica. */
+  /** Adds a test's own settings to a replica's builder. */
   public interface Setup {
     void apply(String address, ElectionBuilder builder) throws IOException;
   }
@@ -38,8 +37,8 @@ public final class Replicas implements AutoCloseable {
   private final List<Election> running = new ArrayList<>();
 
   /**
-   * The ports that {@link #newAddress} has already returned. The set has a fixed size, so that it
-   * does not look like a memory leak.
+   * The ports that {@link #newAddress} has already returned. The set has a fixed size, so that heap
+   * measurements do not mistake the set for a memory leak.
    */
   private final BitSet usedPorts = new BitSet(1 << 16);
 
@@ -103,7 +102,7 @@ public final class Replicas implements AutoCloseable {
   }
 
   /**
-   * Waits until all replicas have joined the cluster and agree on its configuration, and returns
+   * Waits until all replicas have joined the cluster and agree on the configuration, and returns
    * the active leader.
    */
   public Election awaitSettled() {
@@ -111,7 +110,7 @@ public final class Replicas implements AutoCloseable {
   }
 
   /**
-   * Waits until exactly {@code members} replicas have joined the cluster and agree on its
+   * Waits until exactly {@code members} replicas have joined the cluster and agree on the
    * configuration, and returns the active leader.
    */
   public Election awaitSettled(int members) {

@@ -14,15 +14,18 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Runs shell commands from the manual, with the command of the built image on the {@code PATH}. */
+/**
+ * Runs shell commands from the manual, with the built image's {@code election} launcher on the
+ * {@code PATH}.
+ */
 public final class Shell {
 
   /** The file with the JVM options that the build uses for short-lived JVMs. */
   private static final Path QUICK = Path.of("..", ".mvn", "quick.options").toAbsolutePath();
 
   /**
-   * Matches a subcommand that queries members, so that it can be given a longer timeout. The
-   * default is a second, and on a busy machine every new process may need that long just to
+   * Matches a subcommand that queries members, so that a longer timeout can be added. The default
+   * timeout is one second, and on a busy machine every new process may need that long just to
    * connect. A command that already has {@code --timeout} does not match, because a repeated option
    * would be refused.
    */
@@ -32,8 +35,8 @@ public final class Shell {
   private final Path folder;
 
   /**
-   * Creates a shell that runs commands in {@code folder}, where it writes the files {@code output}
-   * and {@code messages}.
+   * Creates a shell that runs commands in {@code folder}, and writes the files {@code output} and
+   * {@code messages} there.
    */
   public Shell(Path folder) {
     this.folder = folder;

@@ -11,16 +11,16 @@ import io.github.election4j.testkit.Await;
 import java.time.Duration;
 
 /**
- * Creates builders for members in this JVM that keep their leader even if the machine pauses for 2
- * s. The members use sockets, and skip the warm-up (rehearsal), which uses a second of processor
- * time.
+ * Creates builders for members that run in this JVM and keep their leader even if the machine
+ * pauses for 2 s. The members use sockets, and skip the JVM warm-up, which uses a second of
+ * processor time.
  */
 public final class StallProof {
 
   /**
-   * A timing whose lease and election timeouts outlast a pause of the machine. A hand-over, or a
-   * bootstrap with all initial members, does not wait for these timeouts. A failover, or a
-   * bootstrap of replicas, takes 6 s or more.
+   * A timing whose lease and election timeouts outlast a machine stall. A hand-over, or a bootstrap
+   * with all initial members, does not wait for these timeouts. A failover, or a bootstrap of
+   * replicas, takes 6 s or more.
    */
   public static final Timing TIMING =
       new Timing(
@@ -37,9 +37,9 @@ public final class StallProof {
   }
 
   /**
-   * Returns a builder for the only voter of a cluster. A sole voter's lease never expires, so it
-   * can use short timeouts. They shorten the time for which a new member waits to be contacted by
-   * an existing cluster.
+   * Returns a builder for the only voter of a cluster. A sole voter's lease never expires, so short
+   * timeouts are safe. Short timeouts reduce the time for which a new member waits to be contacted
+   * by an existing cluster.
    */
   public static ElectionBuilder soleVoter(String id) {
     return withoutTiming(id).timing(Timing.LOCAL);

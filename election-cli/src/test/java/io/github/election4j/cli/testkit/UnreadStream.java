@@ -33,7 +33,7 @@ public final class UnreadStream extends OutputStream {
         read.await();
         unread = false;
       } catch (InterruptedException noReader) {
-        // Keep waiting, because an interrupt does not end a blocked write to a real pipe either.
+        // Keep waiting, because a blocked write to a real pipe cannot be interrupted either.
       }
     }
     written.write(bytes, offset, length);
