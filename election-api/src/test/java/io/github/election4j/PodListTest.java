@@ -71,7 +71,7 @@ class PodListTest {
         "kubernetes:app in (a, b),!canary:1 | kubernetes:app in (a,b),!canary:1"
       })
   @DisplayName(
-      "A 'kubernetes:' replica list may contain extra spaces or upper case in the prefix,"
+      "A 'kubernetes:' replica list ignores extra spaces and the letter case of the prefix,"
           + " and has a staleness of zero")
   void isRead(String text, String read) {
     ReplicaList list = ReplicaList.parse(text);

@@ -147,7 +147,7 @@ class LeaderProgramClusterProcessTest {
   }
 
   /**
-   * Waits until the member {@code leader} has started its program. On a busy machine, another
+   * Waits until the program of the member {@code leader} has recorded that it started. On a busy machine, another
    * member may lead before the transfer takes effect.
    */
   private Note awaitProgramOf(String leader, long after) throws Exception {
