@@ -46,9 +46,7 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName(
-      "The initial member list does not allow a minority to form a second cluster while the"
-          + " set of voters is unchanged")
+  @DisplayName("A minority cannot bootstrap a second cluster from the initial member list as long as the voters are unchanged")
   void unchanged() {
     for (String founders : List.of("a", "ab", "abc", "abcd", "abcde")) {
       assertFalse(allows(founders, founders), founders);
@@ -57,9 +55,7 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName(
-      "The initial member list allows a minority to form a second cluster once a quorum of the"
-          + " list is not a majority of the current voters")
+  @DisplayName("A minority could bootstrap a second cluster once a quorum of the initial members is no longer a majority of the current voters")
   void grown() {
     assertTrue(allows("a", "ab"));
     assertTrue(allows("a", "abc"));
@@ -69,9 +65,7 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName(
-      "The initial member list allows a minority to form a second cluster if a former voter on"
-          + " the list can complete a quorum")
+  @DisplayName("A minority could bootstrap a second cluster if the initial member list includes a former voter that can complete a quorum")
   void replaced() {
     assertTrue(allows("abc", "acd"));
     assertTrue(allows("abc", "aBcd"));
@@ -80,9 +74,7 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName(
-      "The initial member list allows a minority to form a second cluster if a peer on the"
-          + " list has moved to another address")
+  @DisplayName("A minority could bootstrap a second cluster if a peer on the initial member list has moved to another address")
   void moved() {
     assertTrue(listed("abc").allowMinorityBootstrap(at("a", "elsewhere")));
     assertFalse(listed("abc").allowMinorityBootstrap(at("elsewhere", "b")));
@@ -139,9 +131,7 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName(
-      "Member discovery allows a minority to form a second cluster if the expected member"
-          + " count is below a majority of the voters")
+  @DisplayName("With member discovery, a minority could bootstrap a second cluster if the expected member count is less than a majority of the voters")
   void discovered() {
     BootstrapOptions three = new BootstrapOptions.Discovered(3);
     assertFalse(three.allowMinorityBootstrap(Configuration.NONE));
@@ -151,9 +141,7 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName(
-      "mayBeReplacingFounder() returns true only if the current voters are the initial members"
-          + " with exactly one missing")
+  @DisplayName("mayBeReplacingFounder() returns true only if the current voters are all but one of the initial members")
   void replacing() {
     assertTrue(listed("abc").mayBeReplacingFounder(of("ab")));
     assertTrue(listed("abc").mayBeReplacingFounder(of("abC")));

@@ -41,9 +41,7 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName(
-      "Raft 5.2: a candidate persists its vote for itself and requests the votes of all other"
-          + " members in the same step")
+  @DisplayName("Raft 5.2: in a single step, a candidate persists its own vote and requests votes from all other members")
   void votesForItselfFirst() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
 
@@ -87,8 +85,7 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName(
-      "The RoleChanged event lists the votes received only when the member becomes the leader")
+  @DisplayName("A RoleChanged event includes the list of votes only if the new role is LEADER")
   void saysWhoseVotes() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c", "d", "e");
     a.grantVote("e", 0);
@@ -160,9 +157,7 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName(
-      "Raft 5.2: a candidate repeats its vote request to a voter that was unavailable, and"
-          + " counts the vote if it is then granted")
+  @DisplayName("Raft 5.2: a candidate retries its vote request to an unavailable voter, and counts the vote if the retry succeeds")
   void refusalIsNotForEver() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.refuseVote("b", Verdict.UNAVAILABLE);
@@ -264,9 +259,7 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName(
-      "An observer that receives no heartbeat for a long time clears its current leader and"
-          + " polls the members")
+  @DisplayName("An observer that has not received a heartbeat for a long time considers the leader unknown and polls the members")
   void observerForgets() {
     MachineDriver o = MachineDriver.following(1, "o:observer", "a", "b");
     assertTrue(o.view().leader().isPresent());

@@ -134,9 +134,7 @@ class CaretakerTest {
   // ---- leading
 
   @Test
-  @DisplayName(
-      "An ineligible replica that was elected leader keeps its role while a quorum replies,"
-          + " but never holds a valid lease")
+  @DisplayName("An ineligible replica that was elected leader remains leader while a quorum replies, but never holds a valid lease")
   void hasNoLease() {
     MachineDriver a = keepLeading(wanted(caretaker("a", "b", "c"), false));
     assertEquals(Role.LEADER, a.role());
@@ -148,9 +146,7 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName(
-      "An ineligible leader neither changes the membership nor hands over until all initial"
-          + " members have stored its member list")
+  @DisplayName("A leader that is ineligible to lead cannot change the membership or hand over until all initial members have stored the member list")
   void waitsForTheFounders() {
     MachineDriver a = elected("a", "b", "c");
     a.acknowledge("b");
@@ -164,9 +160,7 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName(
-      "An ineligible leader that is no longer active reports NO_SUCCESSOR if it resigns and no"
-          + " member can take over")
+  @DisplayName("A leader that is ineligible and no longer active reports NO_SUCCESSOR if it resigns and no member can take over")
   void resignsWithoutSuccessor() {
     MachineDriver a = leftWithoutSuccessor();
     a.step(RESIGN);
@@ -194,9 +188,7 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName(
-      "An ineligible leader does not change the membership until the lease promises to earlier"
-          + " leaders have expired")
+  @DisplayName("An ineligible leader does not change the membership until the leases granted to earlier leaders have expired")
   void waitsForPromises() {
     MachineDriver a = wanted(eligible(replica("a", "b"), false), true).propose();
     a.untilPreCandidate().grantPreVote("b");
@@ -250,7 +242,7 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A leader's status reports whether its next configuration is being written to disk")
+  @DisplayName("A leader's status reports whether a new configuration is being written to disk")
   void reportsStaging() {
     MachineDriver a = caretaker("a", "b:observer").withSlowDisk();
     a.step(new Input.MembersChosen(a.withIdentities("a", "b")));
@@ -289,9 +281,7 @@ class CaretakerTest {
   // ---- a leader that was active
 
   @Test
-  @DisplayName(
-      "An active leader of a replica cluster that becomes ineligible stays active until it is"
-          + " asked to resign")
+  @DisplayName("In a replica cluster, an active leader that becomes ineligible to lead stays active until it is asked to resign")
   void staysActiveUntilAsked() {
     MachineDriver a = keepLeading(eligible(active("a", "b", "c"), false));
     assertTrue(a.isActive());
@@ -305,9 +295,7 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName(
-      "An ineligible leader that finds no successor during a hand-over keeps its role, so that"
-          + " it can promote an observer to take over")
+  @DisplayName("An ineligible leader that finds no successor during a hand-over remains leader, so that it can promote an observer to take over")
   void becomesACaretaker() {
     MachineDriver a = leftWithoutSuccessor();
     assertEquals(List.of(), a.asked(TimeoutNow.class));
@@ -324,9 +312,7 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName(
-      "An eligible replica that resigns as leader steps down after its tasks have finished,"
-          + " even if no member can take over")
+  @DisplayName("An eligible replica that resigns as leader steps down once its tasks have finished, even if no member can take over")
   void eligibleLeaderIsNoCaretaker() {
     MachineDriver a = active("a", "b:observer");
     a.step(RESIGN);
@@ -337,9 +323,7 @@ class CaretakerTest {
   // ---- successors that refuse
 
   @Test
-  @DisplayName(
-      "An ineligible leader keeps its role if all successors refuse as ineligible, and can"
-          + " hand over once a successor is eligible")
+  @DisplayName("An ineligible leader remains leader while all possible successors are ineligible too, and can hand over once one becomes eligible")
   void successorsAreIneligible() {
     MachineDriver a = caretaker("a", "b", "c");
     a.step(RESIGN);
@@ -358,9 +342,7 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName(
-      "An ineligible leader steps down if a TimeoutNow request goes unanswered, because the"
-          + " successor may have received it")
+  @DisplayName("An ineligible leader steps down if a TimeoutNow request goes unanswered, because the successor may have received the request")
   void successorMayCampaign() {
     MachineDriver a = caretaker("a", "b", "c");
     a.step(RESIGN);

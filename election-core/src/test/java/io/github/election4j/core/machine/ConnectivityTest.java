@@ -48,9 +48,7 @@ class ConnectivityTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName(
-      "However the links between three new nodes are cut, the nodes elect a leader in time if"
-          + " and only if a quorum is connected")
+  @DisplayName("For every combination of broken links, three new nodes elect a leader in time if and only if a quorum is connected")
   void fromTheStart() {
     int graphsWithLeader = 0;
     for (int graph = 0; graph < GRAPHS; graph++) {
@@ -67,9 +65,7 @@ class ConnectivityTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName(
-      "However the links are cut, a leader that still reaches a quorum keeps leading, and"
-          + " otherwise a connected quorum replaces it")
+  @DisplayName("For every combination of broken links, a leader that reaches a quorum keeps leading, and otherwise a connected quorum elects a new leader")
   void fromALeader() {
     for (int graph = 0; graph < GRAPHS; graph++) {
       for (String leader : IDS) {

@@ -63,9 +63,7 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 6: a follower grants a pre-vote before its election timeout only if it"
-          + " suspects a leader crash itself")
+  @DisplayName("Design, section 6: a follower grants a pre-vote before its election timeout only if it also suspects that the leader has crashed")
   void ownEvidenceGrants() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -139,9 +137,7 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 6: a new leader waits for the old leader's lease to expire, even if it"
-          + " suspects that the old leader has crashed")
+  @DisplayName("Design, section 6: a new leader waits for the old leader's lease to expire, even if the old leader is suspected to have crashed")
   void leaseIsUntouched() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
     long promisedUntil = c.nowNanos() + MachineDriver.PROMISE * MachineDriver.MILLISECOND;

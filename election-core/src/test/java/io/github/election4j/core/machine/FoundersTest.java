@@ -77,9 +77,7 @@ class FoundersTest {
   // ---- answers
 
   @Test
-  @DisplayName(
-      "A quorum of the initial members delays the first election until the last initial member"
-          + " confirms the same member list")
+  @DisplayName("Even with pre-votes from a quorum, the first election waits for the last initial member to confirm the same member list")
   void waitsForTheLastFounder() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     a.grantPreVote("b");
@@ -138,9 +136,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName(
-      "In the first election, a pre-candidate also asks the observers for their member"
-          + " list, and waits for their replies")
+  @DisplayName("In the first election, a pre-candidate asks the observers as well as the voters for their member lists, and waits for the replies")
   void observersAreAsked() {
     MachineDriver a = founder("a", "b", "o:observer").untilPreCandidate();
     List<String> asked = a.asked(PreVoteRequest.class);
@@ -186,9 +182,7 @@ class FoundersTest {
   // ---- different lists
 
   @Test
-  @DisplayName(
-      "An initial member abstains from the election after a peer sends it a request with a"
-          + " different member list")
+  @DisplayName("An initial member abstains from the election after receiving a request with a different member list")
   void askedWithAnotherList() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -271,9 +265,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName(
-      "An initial member refuses a non-member that presents a completely different member"
-          + " list, and keeps voting")
+  @DisplayName("An initial member refuses a non-member that presents a completely different member list, but continues to vote")
   void strangerThatDoesNot() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -285,9 +277,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName(
-      "An initial member ignores a third member's list that a peer on preview releases 1 to 3"
-          + " passes on in a reply")
+  @DisplayName("An initial member ignores a third party's member list that is forwarded in a reply by a peer on preview releases 1 to 3")
   void passedOn() {
     MachineDriver c = founder("c", "a", "b").untilPreCandidate();
 
@@ -315,9 +305,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName(
-      "An initial member warns again if a disagreement about the member list recurs after it"
-          + " was resolved")
+  @DisplayName("An initial member warns again if a member list conflict is resolved and later recurs")
   void saidAgainWhenItWasSettled() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -389,9 +377,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName(
-      "An initial member whose address changed before its first start still joins the running"
-          + " cluster that lists it")
+  @DisplayName("An initial member can join the running cluster that lists it, even if the member's address changed before its first start")
   void movedBeforeItTookPart() {
     MachineDriver c = founder("c", "a", "b").untilPreCandidate();
     Configuration running = running(c.configuration());
@@ -408,9 +394,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName(
-      "An initial member that is not part of the running cluster logs a warning that advises"
-          + " starting it as a joining member")
+  @DisplayName("An initial member that is not part of the running cluster logs a warning that advises restarting as a joining member")
   void notNamed() {
     MachineDriver d = founder("d", "a", "b").untilPreCandidate();
 
@@ -519,9 +503,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName(
-      "A sole initial member advances its configuration to version 2 after the bootstrap, even"
-          + " though it has no peers to record")
+  @DisplayName("A sole initial member advances its configuration to version 2 after the bootstrap, even though there are no peer identities to record")
   void clusterOfOne() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
 
@@ -602,9 +584,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName(
-      "A reply to a peer with a different member list does not contain the identities of"
-          + " the members")
+  @DisplayName("A reply to a peer with a different member list does not contain the members' identities")
   void tellsNoIdentity() {
     Configuration confirmed =
         listOf("a", "b", "c")

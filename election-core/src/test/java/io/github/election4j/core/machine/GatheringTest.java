@@ -116,9 +116,7 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName(
-      "A member that confirmed a discovered list in one round of pre-votes must confirm the"
-          + " list again in the next round")
+  @DisplayName("With a discovered member list, each member must confirm the list again in every round of pre-votes")
   void showItAgain() {
     MachineDriver a = found(looking(), "a", "b", "c").untilPreCandidate();
     a.grantPreVote("c");
@@ -165,9 +163,7 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName(
-      "A member gives up its provisional discovered member list when an elected leader or a"
-          + " running cluster contacts it")
+  @DisplayName("A member discards its provisional, discovered member list when contacted by an elected leader or a running cluster")
   void yields() {
     MachineDriver a = found(looking(), "a", "b", "c");
 
@@ -181,9 +177,7 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName(
-      "A member does not adopt a list that a peer has discovered if no leader has been"
-          + " elected with that list")
+  @DisplayName("A member does not adopt a peer's discovered member list unless a leader has been elected with that list")
   void noNews() {
     MachineDriver a = looking();
 

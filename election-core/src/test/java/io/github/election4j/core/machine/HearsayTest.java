@@ -37,9 +37,7 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4 rule 11: after a pause, a node grants a pre-vote at once if it"
-          + " learned of its leader only through a peer")
+  @DisplayName("Design, section 4 rule 11: after a pause, a node grants a pre-vote immediately if it has heard about the leader only from a peer")
   void lateNodeGrants() {
     MachineDriver a = toldOfLeader("a", "b");
     a.standStill(10_000);
@@ -48,9 +46,7 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 3 rule 4: when a node refuses a pre-vote, its reply omits a leader that"
-          + " it learned of only through a peer")
+  @DisplayName("Design, section 3 rule 4: a node that has heard about the leader only from a peer does not include the leader in a pre-vote refusal")
   void isNotPassedOn() {
     MachineDriver a = toldOfLeader("a", "b");
 
@@ -62,9 +58,7 @@ class HearsayTest {
 
   /** In a process with many campaigns, timers are late while pre-votes wait for their turn. */
   @Test
-  @DisplayName(
-      "Two nodes whose timers always fire late still start an election if they learned of the"
-          + " leader only through peers")
+  @DisplayName("Two nodes whose timers always fire late still start an election if they have heard about the leader only from peers")
   void lateNodesElect() {
     MachineDriver a = toldOfLeader("a", "b");
     MachineDriver b = toldOfLeader("b", "a");
@@ -94,9 +88,7 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName(
-      "A follower omits its leader from its replies if the leader is silent or is suspected to"
-          + " have crashed")
+  @DisplayName("A follower does not identify the leader in its replies if the leader has stopped sending heartbeats or is suspected to have crashed")
   void namesNoLostLeader() {
     MachineDriver silent =
         MachineDriver.following(3, "b", "a", "c").standStill(MachineDriver.MIN_ELECTION);
@@ -110,9 +102,7 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName(
-      "A member that learned of the leader through a peer clears that leader when the peer's"
-          + " next reply omits it")
+  @DisplayName("A member that heard about the leader from a peer considers the leader unknown once that peer's replies no longer identify a leader")
   void hintIsWithdrawn() {
     MachineDriver b = MachineDriver.following(3, "b", "a", "c").untilPreCandidate();
     PeerRequest request = b.lastCall("c", PeerRequest.PreVoteRequest.class);

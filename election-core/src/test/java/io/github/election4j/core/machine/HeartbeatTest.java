@@ -75,9 +75,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 3: a follower emits one LeaderElected event when it finds a leader, and"
-          + " one more when it loses the leader")
+  @DisplayName("Design, section 3: a follower emits one LeaderElected event when it finds a leader, and another when it loses the leader")
   void leaderIsAnnounced() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -93,9 +91,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 5: a leader includes its configuration in heartbeats to a follower"
-          + " until that follower confirms it")
+  @DisplayName("Design, section 5: a leader includes the configuration in its heartbeats until the follower has confirmed that configuration")
   void carriesConfigurationUntilConfirmed() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     PeerRequest.Heartbeat first = a.lastCall("b", PeerRequest.Heartbeat.class);
@@ -235,9 +231,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4 rule 16: a heartbeat that the transport confirms for a follower"
-          + " renews the follower's lease promise in full")
+  @DisplayName("Design, section 4 rule 16: when a follower's transport confirms a heartbeat automatically, the follower's lease grant is renewed in full")
   void promisesAgain() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     a.heartbeat("b", 5, MachineDriver.MIN_ELECTION + 40);
@@ -250,9 +244,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4 rule 16: a node without a leader fails if its transport reports"
-          + " having confirmed a heartbeat on its behalf")
+  @DisplayName("Design, section 4 rule 16: a node fails if its transport reports an automatic heartbeat reply while the node has no leader")
   void nothingToHearAgain() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     a.askVote("c", 6, Optional.of(new PeerRequest.Release("b", 5)));
@@ -286,9 +278,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4 rule 16: the state machine does not send heartbeats while the"
-          + " transport resends them and all peers confirm")
+  @DisplayName("Design, section 4 rule 16: the state machine does not send heartbeats while the transport resends heartbeats and all peers reply")
   void nothingToSend() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     int sent = a.effects(Effect.Call.class).size();
@@ -360,9 +350,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4 rule 16: the state machine resumes sending heartbeats if a peer stops"
-          + " confirming those that the transport resends")
+  @DisplayName("Design, section 4 rule 16: the state machine resumes sending heartbeats if a peer stops confirming the transport's automatic heartbeats")
   void stoppedSilently() {
     MachineDriver a = MachineDriver.confirmed("a", "b:observer");
     a.step(answeredAgain(a, "b"));
@@ -372,9 +360,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4 rule 16: the state machine resumes sending heartbeats itself after an"
-          + " ordinary reply or a failed call")
+  @DisplayName("Design, section 4 rule 16: the state machine takes over heartbeats from the transport after a non-automatic reply or a failed call")
   void answersOnce() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     PeerRequest.Heartbeat sent = a.lastCall("b", PeerRequest.Heartbeat.class);
@@ -406,9 +392,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4 rule 16: the state machine sends a heartbeat soon after the transport"
-          + " stops resending heartbeats on its behalf")
+  @DisplayName("Design, section 4 rule 16: the state machine sends a heartbeat soon after the transport stops its automatic heartbeats")
   void heartbeatIsDue() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(answeredAgain(a, "b", "c"));

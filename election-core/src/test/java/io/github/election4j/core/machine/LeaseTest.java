@@ -30,9 +30,7 @@ class LeaseTest {
       MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1).leaseNanos();
 
   @Test
-  @DisplayName(
-      "Design, section 4: a lease lasts P (1 - d) / (1 + d), where P is the duration that the"
-          + " voters promise and d is the clock drift")
+  @DisplayName("Design, section 4: a lease lasts P (1 - d) / (1 + d), where P is the duration that the voters grant and d is the clock drift")
   void lengthOfTheLease() {
     assertEquals(122_727_272, LEASE_NANOS);
   }
@@ -133,9 +131,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4: the validity of a lease is checked against the clock each time"
-          + " the lease is read")
+  @DisplayName("Design, section 4: a lease's validity is checked against the clock on every read")
   void readAgainstTheClock() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     NodeView view = a.view();
@@ -161,9 +157,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4: a candidate whose votes take longer than a lease to arrive is"
-          + " elected, but is not active until a heartbeat reply")
+  @DisplayName("Design, section 4: if the votes take longer than a lease to arrive, the winner is not active until a heartbeat is acknowledged")
   void lateVotes() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(LEASE_NANOS / MachineDriver.MILLISECOND + 10);
@@ -178,9 +172,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4: a new leader whose votes used up most of its first lease is not"
-          + " active until a quorum acknowledges a heartbeat")
+  @DisplayName("Design, section 4: if collecting the votes used up most of the first lease, the winner is not active until a quorum acknowledges a heartbeat")
   void votesThatTookLongerThanWhatIsLeft() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(70);
@@ -194,9 +186,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4: a new leader becomes active only after its voters' lease promises to"
-          + " earlier leaders have all expired")
+  @DisplayName("Design, section 4: a new leader becomes active only after all leases that its voters granted to earlier leaders have expired")
   void waitsForTheLargestPromise() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c", "d", "e");
 
@@ -218,9 +208,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4: a new leader measures the wait for a voter's earlier lease promise"
-          + " from the time the vote arrived")
+  @DisplayName("Design, section 4: a new leader measures the remaining time of a voter's earlier lease grant from the moment the vote arrives")
   void countedFromReceipt() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(20);
@@ -279,7 +267,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a sole voter's lease can expire once a second voter has joined")
+  @DisplayName("Design, section 4: once a second voter joins a single-voter cluster, the leader's lease can expire")
   void soleVoterNoMore() {
     MachineDriver a = MachineDriver.leading("a");
     a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "d")));

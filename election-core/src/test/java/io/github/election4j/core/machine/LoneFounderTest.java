@@ -34,9 +34,7 @@ import org.junit.jupiter.api.Test;
 class LoneFounderTest {
 
   @Test
-  @DisplayName(
-      "A sole initial member that has lost its disk does not form a new cluster if the"
-          + " existing leader contacts it in time")
+  @DisplayName("A sole initial member that has lost its disk does not form a new cluster if the existing leader makes contact in time")
   void loneFounderListens() {
     MachineDriver a = founder("a").pass(WAIT - 1);
 
@@ -49,9 +47,7 @@ class LoneFounderTest {
   }
 
   @Test
-  @DisplayName(
-      "A sole initial member that has made itself leader steps down when any member presents a"
-          + " newer configuration")
+  @DisplayName("A sole initial member that has elected itself steps down when any member presents a newer configuration")
   void loneFounderStandsDown() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     assertTrue(a.isActive());
@@ -70,9 +66,7 @@ class LoneFounderTest {
   }
 
   @Test
-  @DisplayName(
-      "A sole initial member that has made itself leader steps down when its original cluster"
-          + " contacts it after a disaster recovery")
+  @DisplayName("A sole initial member that has elected itself steps down when contacted by its original cluster after a disaster recovery")
   void loneFounderOfRecoveredCluster() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     long term = (1L << 40) + 6;
@@ -87,9 +81,7 @@ class LoneFounderTest {
   }
 
   @Test
-  @DisplayName(
-      "A sole initial member that has made itself leader steps down for its original cluster,"
-          + " even if that cluster's term is lower")
+  @DisplayName("A sole initial member that has elected itself steps down when contacted by its original cluster, even if that cluster's term is lower")
   void loneFounderOfOvertakenCluster() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     for (int starts = 0; starts < 9; starts++) {

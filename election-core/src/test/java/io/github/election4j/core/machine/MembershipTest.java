@@ -163,7 +163,7 @@ class MembershipTest {
 
   @ParameterizedTest
   @MethodSource("unusable")
-  @DisplayName("A leader refuses a change to an invalid member list, and stays the leader")
+  @DisplayName("A leader refuses a membership change whose member list is invalid, and remains leader")
   void unusableMembers(List<Member> wanted, String reason) {
     MachineDriver a = activeLeader();
     ConfigurationId before = a.configurationId();
@@ -264,9 +264,7 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 5: a late reply that a member sent from a former state directory does"
-          + " not invalidate its newer replies")
+  @DisplayName("Design, section 5: a leader does not discard a member's newer replies when a late reply arrives from the member's previous state directory")
   void earlierDiskSpeaksLate() {
     // A leader that discarded the voter's newer replies could lose its lease.
     MachineDriver a = activeLeader();

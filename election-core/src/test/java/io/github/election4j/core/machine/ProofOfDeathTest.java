@@ -52,9 +52,7 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 6: when the leader is confirmed dead, a voter cancels its lease promise"
-          + " to that leader")
+  @DisplayName("Design, section 6: when the leader is confirmed dead, a voter cancels its lease grant to that leader")
   void voidsThePromise() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.step(A_IS_DEAD);
@@ -94,9 +92,7 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 6: when one member is confirmed dead, a voter keeps its lease promise"
-          + " to another member")
+  @DisplayName("Design, section 6: when one member is confirmed dead, a voter keeps its lease grant to another member")
   void otherPromisesStay() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.heartbeat("c", 2);
@@ -111,9 +107,7 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 6: a follower ignores a report that a different incarnation of its"
-          + " leader is dead")
+  @DisplayName("Design, section 6: a follower ignores a report of its leader's death if the report refers to a different incarnation")
   void otherStart() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -125,9 +119,7 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 6: when the leader is confirmed dead, a voter with priority 0 cancels"
-          + " its lease promise but does not campaign")
+  @DisplayName("Design, section 6: when the leader is confirmed dead, a voter with priority 0 cancels its lease grant but does not campaign")
   void witness() {
     MachineDriver w = MachineDriver.following(1, "w:0", "a", "b");
 

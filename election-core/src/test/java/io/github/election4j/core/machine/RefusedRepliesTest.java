@@ -78,9 +78,7 @@ class RefusedRepliesTest {
   }
 
   @Test
-  @DisplayName(
-      "A node refuses a reply that comes from an earlier incarnation than the node has"
-          + " already seen")
+  @DisplayName("A node refuses a reply from an earlier incarnation of a peer once it has seen a later incarnation")
   void earlierStart() {
     assertTaken(b);
     assertRefused(Refusal.EARLIER_START, new Sender("b", 4, b.identity()));

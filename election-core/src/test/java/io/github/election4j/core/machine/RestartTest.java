@@ -46,9 +46,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 3 rule 1: at each start, a node stores an incarnation that is higher"
-          + " than all its earlier incarnations")
+  @DisplayName("Design, section 3 rule 1: on every start, a node stores an incarnation number that is higher than any it has used before")
   void incarnationGrows() {
     MachineDriver a = MachineDriver.restarted(5, Optional.empty(), "a", "b", "c");
 
@@ -94,9 +92,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4: if its timer fires very late, a follower waits another heartbeat"
-          + " interval for messages")
+  @DisplayName("Design, section 4: a follower whose timer fires very late waits another heartbeat interval for messages")
   void lateWakeUpReArms() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(10_000);
@@ -129,9 +125,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4: just after a process pause, a follower refuses pre-votes and votes"
-          + " against its leader")
+  @DisplayName("Design, section 4: just after a process pause, a follower refuses pre-vote and vote requests that would depose its leader")
   void noVoteAfterStandingStill() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(10_000);
@@ -167,9 +161,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4: if its timer fires slightly late, a follower campaigns within a"
-          + " heartbeat interval")
+  @DisplayName("Design, section 4: a follower whose timer fires slightly late campaigns within a heartbeat interval")
   void slightlyLateWakeUp() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(MachineDriver.MAX_ELECTION);

@@ -50,7 +50,7 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("After many refused requests, a node behaves exactly like a node that received none")
+  @DisplayName("After refusing many requests, a node behaves exactly as if it had never received them")
   void refusedChangesNothing() {
     LongStream.rangeClosed(1, 200)
         .forEach(
@@ -126,9 +126,7 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName(
-      "A follower does not install the newer configuration from a pre-vote request that it"
-          + " refuses because the leader is alive")
+  @DisplayName("A follower that refuses a pre-vote because the leader is alive does not install the newer configuration in the request")
   void refusedForALivingLeader() {
     MachineDriver a = following();
     Configuration newer = a.configuration().withId(new ConfigurationId(2, 9));
@@ -142,9 +140,7 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName(
-      "A node's refusal to an unverified sender does not reveal its identity, incarnation or"
-          + " configuration")
+  @DisplayName("A node that refuses an unverified sender does not reveal its own identity, incarnation or configuration")
   void toldNothing() {
     MachineDriver a = following();
     Sender asB = new Sender("b", 1, 666);

@@ -166,9 +166,7 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName(
-      "If a peer refuses a lease duration as too long, the leader requests the next shorter"
-          + " duration from that peer from then on")
+  @DisplayName("If a peer refuses a lease duration as too long, the leader uses the next shorter duration in all later requests to that peer")
   void learnsTheLimitOfAPeer() {
     MachineDriver a = leading("a", "b", "c");
     want(a, CEILING);
@@ -190,9 +188,7 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName(
-      "If a member that is being removed refuses a lease duration as too long, the leader"
-          + " requests a shorter duration from it")
+  @DisplayName("If a member that is being removed refuses a lease duration as too long, the leader requests a shorter duration from that member")
   void learnsTheLimitOfARemovedPeer() {
     MachineDriver a = leading("a", "b", "c");
     a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b")));
@@ -208,9 +204,7 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName(
-      "A leader sends heartbeats less often only after every peer has granted a longer lease"
-          + " than fixed timeouts allow")
+  @DisplayName("A leader lengthens its heartbeat interval only after every peer has granted a longer lease than fixed timeouts would allow")
   void stretchesTheInterval() {
     MachineDriver a = stretchedByB();
     assertEquals(HEARTBEAT, untilNextRound(a));
@@ -221,9 +215,7 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName(
-      "An initial member waits for an existing cluster for longer than the heartbeat interval"
-          + " of a leader with the longest timeouts")
+  @DisplayName("An initial member's wait for an existing cluster exceeds the heartbeat interval of a leader that uses the longest timeouts")
   void callsUnknownMembersWithinTheirWait() {
     MachineDriver a = started("a", "b", "c");
     want(a, CEILING);
@@ -265,9 +257,7 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName(
-      "A leader that steps down reports its own lease as outstanding in its next vote, even if"
-          + " the lease seems to have expired")
+  @DisplayName("When a former leader next votes, it reports its own lease as outstanding, even if the lease seems to have expired")
   void promisesToItself() {
     MachineDriver reset = stretchedByB();
     reset.step(new Input.ResetRequested());
@@ -280,9 +270,7 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName(
-      "A leader whose task overruns the grace period reports its own lease as outstanding in"
-          + " its next vote, even with normal timeouts")
+  @DisplayName("After a task overruns its grace period, the former leader reports its lease as outstanding when it votes, even with normal timeouts")
   void promisesToItselfAfterAnOverrun() {
     MachineDriver a = leading("a", "b", "c");
     a.step(new Input.ResignRequested(Optional.empty()));
@@ -310,9 +298,7 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName(
-      "A sole voter eventually lowers the long lease duration that a disaster recovery stored"
-          + " on its disk")
+  @DisplayName("A sole voter eventually reduces the long lease duration that a disaster recovery wrote to disk")
   void soleVoterLowersItsRecord() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.empty()), CEILING, "a");
     assertEquals(CEILING, onDisk(a));
@@ -320,9 +306,7 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName(
-      "A sole voter does not store a lengthened lease duration, because the stored duration"
-          + " would delay its restart")
+  @DisplayName("A sole voter does not store a lengthened lease duration, because the stored duration would delay leading after a restart")
   void soleVoterKeepsItsTimes() {
     MachineDriver a = started("a");
     want(a, CEILING);
@@ -396,9 +380,7 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName(
-      "A member without a leader extends its running election timeout as soon as its process"
-          + " switches to longer timeouts")
+  @DisplayName("A member without a leader extends the current election timeout as soon as the process switches to longer timeouts")
   void postponesTheFirstTimeout() {
     MachineDriver a = started("a", "b", "c").pass(100);
     want(a, CEILING);
@@ -407,7 +389,7 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("An observer returns to its configured timeouts when its leader has fallen silent")
+  @DisplayName("An observer reverts to its configured timeouts when the leader stops sending heartbeats")
   void observerForgetsTheTimes() {
     MachineDriver a = started("a:observer", "b", "c");
     a.heartbeat("b", 1, CEILING);

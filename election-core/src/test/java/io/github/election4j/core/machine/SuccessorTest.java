@@ -77,9 +77,7 @@ class SuccessorTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 6: a follower accepts TimeoutNow only from its leader, and only if it"
-          + " releases the lease of the current term")
+  @DisplayName("Design, section 6: a follower accepts a TimeoutNow request only if the request comes from the leader and releases the current term's lease")
   void notTheLeader() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -97,9 +95,7 @@ class SuccessorTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 4: a successor refuses a duplicate TimeoutNow request once it has"
-          + " started the next term")
+  @DisplayName("Design, section 4: a successor that has already started the next term refuses a duplicate TimeoutNow request")
   void secondTimeoutNowChangesNothing() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.timeoutNow("a", 1);

@@ -93,9 +93,7 @@ class TermTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 3 rule 1: a leader adopts the higher term of a node that refuses its"
-          + " heartbeat, so the next election is above that term")
+  @DisplayName("Design, section 3 rule 1: if a node refuses a heartbeat with a higher term, the leader adopts that term and later campaigns above it")
   void stuckNodeIsFreed() {
     MachineDriver stuck = MachineDriver.restarted(20, Optional.empty(), "a", "b", "c");
     MachineDriver leader = MachineDriver.leading("b", "a", "c");

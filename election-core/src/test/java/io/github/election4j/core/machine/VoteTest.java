@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class VoteTest {
 
   @Test
-  @DisplayName("Raft 5.2: a server votes for one candidate per term, the first that asks")
+  @DisplayName("Raft 5.2: a server votes for at most one candidate per term, on a first-come, first-served basis")
   void firstComeFirstServed() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -86,8 +86,7 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName(
-      "Raft 5.2: a candidate votes for a candidate of a newer term, and becomes a follower")
+  @DisplayName("Raft 5.2: a candidate votes for another candidate that has a newer term, and becomes a follower")
   void candidateYieldsToNewerTerm() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
 
@@ -181,9 +180,7 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName(
-      "Design, section 5: a voter refuses a candidate with an older configuration, and"
-          + " returns its own configuration")
+  @DisplayName("Design, section 5: a voter refuses a candidate with an older configuration, and replies with the newer configuration")
   void olderConfigurationIsRefused() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     a.pass(MachineDriver.MAX_ELECTION);
