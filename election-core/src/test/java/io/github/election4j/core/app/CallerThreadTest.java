@@ -39,9 +39,7 @@ class CallerThreadTest {
   }
 
   @Test
-  @DisplayName(
-      "If a caller's thread was already interrupted before the library interrupts its task, the"
-          + " interrupt status is preserved")
+  @DisplayName("A caller's thread keeps its interrupt status if the status was already set before the library interrupted the task")
   void foreignInterrupt() {
     Borrowed run = borrow();
     Thread.currentThread().interrupt();
@@ -81,8 +79,7 @@ class CallerThreadTest {
   }
 
   @Test
-  @DisplayName(
-      "Interrupting a task just as it returns never leaves the caller's thread interrupted")
+  @DisplayName("Interrupting a task just as the task returns never leaves the caller's thread interrupted")
   void race() throws InterruptedException {
     BlockingQueue<Borrowed> runs = new LinkedTransferQueue<>();
     AtomicInteger taken = new AtomicInteger();

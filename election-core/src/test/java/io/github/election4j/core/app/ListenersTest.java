@@ -80,8 +80,7 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName(
-      "A listener receives every event in order, including the final event, and nothing after that")
+  @DisplayName("A listener receives every event in order, including the final event, and nothing after the final event")
   void inOrder() {
     List<ElectionEvent> events = terms(500);
     events.add(LAST);
@@ -130,8 +129,7 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName(
-      "A removed listener receives no further events, not even events that are already queued")
+  @DisplayName("A listener that has been removed does not receive further events, even if they are already queued")
   void removed() {
     CountDownLatch release = new CountDownLatch(1);
     Recorder told = new Recorder();
@@ -167,9 +165,7 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName(
-      "A listener that is added after the final event receives nothing and leaves no thread"
-          + " running")
+  @DisplayName("A listener that is added after the final event is never called, and does not leak a thread")
   void addedTooLate() {
     deliver(LAST);
     Recorder told = new Recorder();

@@ -103,9 +103,7 @@ class ObserversTest {
   }
 
   @Test
-  @DisplayName(
-      "An ElectionObserver receives all observations of its member in order, and is closed after"
-          + " the final event")
+  @DisplayName("An ElectionObserver receives all of its member's observations in order, and is closed after the final event")
   void inOrder() {
     begin(observed);
     List<Observation> all = LongStream.range(0, 100).mapToObj(ObserversTest::write).toList();
@@ -185,8 +183,7 @@ class ObserversTest {
   }
 
   @Test
-  @DisplayName(
-      "An ElectionObserver can close its own election without a deadlock, and is closed afterwards")
+  @DisplayName("An ElectionObserver can close the Election that it observes without a deadlock, and is closed afterwards")
   void closesItsElection() {
     begin(
         election -> {

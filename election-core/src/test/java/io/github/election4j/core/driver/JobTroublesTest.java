@@ -191,9 +191,7 @@ class JobTroublesTest {
   }
 
   @Test
-  @DisplayName(
-      "A new leader that finds 600 unfinished job runs summarizes 100 of them in one log line"
-          + " instead of logging each run")
+  @DisplayName("A new leader that finds 600 unfinished job runs limits its logging, and reports the last 100 runs in a single summary line")
   void manyUnfinishedRuns() {
     AtomicInteger started = new AtomicInteger();
     for (int job = 0; job < 600; job++) {

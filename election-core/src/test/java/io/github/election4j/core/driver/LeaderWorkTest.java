@@ -122,9 +122,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName(
-      "A task starts each time its member becomes leader, and is interrupted when the member loses"
-          + " the leadership")
+  @DisplayName("A task starts each time its member becomes leader, and is interrupted when the member loses leadership")
   void eachTerm() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(patient("it"));
@@ -249,9 +247,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName(
-      "A hand-over waits for the running tasks, and is notified when the last task of the"
-          + " term has ended")
+  @DisplayName("A hand-over waits until all running tasks of the current term have finished")
   void reportsEnd() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(patient("it"));
@@ -298,9 +294,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName(
-      "A task that is still running after its grace period prevents the early release of the lease"
-          + " in a later term")
+  @DisplayName("If a task from an earlier term is still running after its grace period, a hand-over does not release the lease early")
   void earlierTermOverran() {
     TestWork tasks = tasks(SHORT);
     tasks.work.whileLeader(stubborn());
@@ -373,8 +367,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName(
-      "A task that overruns its grace period is reported once, even if no hand-over waits for it")
+  @DisplayName("A task that overruns its grace period is reported once, even if no hand-over is waiting for the task")
   void overruns() {
     TestWork tasks = tasks(SHORT);
     tasks.work.whileLeader(stubborn());
@@ -449,9 +442,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName(
-      "A task does not start if the member closed after gaining the leadership but before"
-          + " starting its tasks")
+  @DisplayName("A task does not start if the member closes immediately after becoming leader")
   void endedDuringGain() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(patient("it"));

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The lifecycle of a leadership")
+@DisplayName("The lifecycle of a Leadership object and its events")
 class LeadershipLifecycleTest {
 
   private static final long FAR = Duration.ofHours(1).toNanos();
@@ -133,9 +133,7 @@ class LeadershipLifecycleTest {
   }
 
   @Test
-  @DisplayName(
-      "Losing the leadership interrupts the task passed to runIfLeader(), even if LeadershipGained"
-          + " was never emitted")
+  @DisplayName("Losing leadership interrupts the task passed to runIfLeader(), even if LeadershipGained was never emitted")
   void callWithoutGain() throws Exception {
     publish(leading(1));
     assertTrue(
@@ -151,9 +149,7 @@ class LeadershipLifecycleTest {
   }
 
   @Test
-  @DisplayName(
-      "runIfLeader() does not run its task if the member loses the leadership just before the call"
-          + " is registered")
+  @DisplayName("runIfLeader() does not run its task if the member loses leadership just before the call is registered")
   void releaseBeforeCallIsRegistered() throws Exception {
     publish(leading(1));
     assertEquals(

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Loss of the leadership while many jobs are running")
+@DisplayName("Losing leadership while many jobs are running")
 @Isolated("its thousands of threads can cost the members of other tests their leases")
 class ManyRunsTest {
 
@@ -48,9 +48,7 @@ class ManyRunsTest {
 
   @ParameterizedTest(name = "in a hand-over: {0}")
   @ValueSource(booleans = {true, false})
-  @DisplayName(
-      "A leader that stops leading while 2,000 jobs are running submits at most three tasks to the"
-          + " election's executor")
+  @DisplayName("A leader that steps down while 2,000 jobs are running submits at most three tasks to its executor")
   void executorWorkIsFlat(boolean handsOver) throws InterruptedException {
     CountDownLatch started = new CountDownLatch(RUNS);
     for (int job = 0; job < RUNS; job++) {
@@ -79,9 +77,7 @@ class ManyRunsTest {
   }
 
   @Test
-  @DisplayName(
-      "When the leadership is lost, an interrupt() call that blocks for one task does not delay"
-          + " the interruption of the other tasks")
+  @DisplayName("When leadership is lost, an interrupt() call that blocks for one task does not delay the interruption of the other tasks")
   void blockedInterrupt() {
     Semaphore waiting = new Semaphore(0);
     CountDownLatch interrupted = new CountDownLatch(1);

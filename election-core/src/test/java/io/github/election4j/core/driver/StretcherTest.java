@@ -61,8 +61,7 @@ class StretcherTest {
 
   @ParameterizedTest(name = "{0} ms")
   @ValueSource(longs = {60, 100, 3_600_000})
-  @DisplayName(
-      "A leader does not lengthen its timeouts if only one of its two followers is slow or dead")
+  @DisplayName("A leader does not lengthen its timeouts if just one of two followers is slow or dead")
   void oneSlowFollower(long millis) {
     followers.getFirst().latency = Duration.ofMillis(millis);
 
@@ -73,9 +72,7 @@ class StretcherTest {
   }
 
   @Test
-  @DisplayName(
-      "A leader lengthens its timeouts before its lease expires if the quorum replies late, and"
-          + " shortens them when the delays stop")
+  @DisplayName("A leader lengthens its timeouts before late replies make its lease expire, and shortens the timeouts when the delays stop")
   void lateQuorum() {
     followers.forEach(follower -> follower.latency = Duration.ofMillis(55));
     pass(Duration.ofSeconds(1));
@@ -110,8 +107,7 @@ class StretcherTest {
   }
 
   @Test
-  @DisplayName(
-      "A new leader lengthens its timeouts if slow disks delayed the votes in its election")
+  @DisplayName("A new leader lengthens its timeouts if slow disks delayed the votes that elected it")
   void slowFsync() {
     followers.forEach(follower -> follower.fsync = Duration.ofMillis(250));
 
@@ -124,9 +120,7 @@ class StretcherTest {
   }
 
   @Test
-  @DisplayName(
-      "In a process with many elections, a leader temporarily lengthens its timeouts as soon as a"
-          + " peer dies")
+  @DisplayName("In a process with many Election instances, a leader temporarily lengthens its timeouts as soon as a peer dies")
   void peerDies() {
     for (int election = 1; election < 100; election++) {
       leader.environment.delays().onElectionStarted();

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The detection of a suspended machine")
+@DisplayName("Detecting that the machine was suspended")
 class SuspensionDetectorTest {
 
   private static final long MILLI = 1_000_000;
@@ -50,9 +50,7 @@ class SuspensionDetectorTest {
   private final SuspensionDetector watch = new SuspensionDetector(clocks, 60 * MILLI);
 
   @Test
-  @DisplayName(
-      "No machine suspension is detected as long as the wall clock and the monotonic clock advance"
-          + " by the same amount")
+  @DisplayName("A machine suspension is not reported as long as the wall clock and the monotonic clock advance by the same amount")
   void steady() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.pass(3_600_000);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The policies for tasks that fail or hang")
+@DisplayName("Policies for failing and hanging tasks")
 class TaskPoliciesTest {
 
   private static final Optional<OnFailure> NO_POLICY = Optional.empty();
@@ -190,9 +190,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName(
-      "If a task with OnFailure.resign() keeps failing on a cluster's only member, the member's"
-          + " period of ineligibility doubles")
+  @DisplayName("If a task with OnFailure.resign() keeps failing on a cluster's only member, each failure doubles the member's back-off period")
   void soleMemberBacksOff() {
     VirtualMember sole = startAndElect(1);
     Job job = failing();
@@ -208,9 +206,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName(
-      "A task that throws when it is interrupted is not counted as failed, and its member"
-          + " stays eligible")
+  @DisplayName("A task that throws after being interrupted is not counted as failed, and the member remains eligible to lead")
   void failureAfterTheEnd() {
     VirtualMember leader = startAndElect(3);
     Job job = new Job();
@@ -245,9 +241,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName(
-      "A cluster's only member becomes leader again even though one of its tasks hangs, so that"
-          + " its other task can run")
+  @DisplayName("A cluster's only member becomes leader again even though one task is hanging, so that another task can run")
   void soleMemberHangs() {
     VirtualMember sole = startAndElect(1);
     Job healthy = new Job();
@@ -262,9 +256,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName(
-      "A member with a hanging task leads only as long as no other member is eligible, and retries"
-          + " the hand-over with back-off")
+  @DisplayName("A member with a hanging task remains leader only while no other member is eligible, and retries the hand-over with back-off")
   @SuppressWarnings("FutureReturnValueIgnored") // The test lets time pass instead.
   void lastResort() {
     VirtualMember first = startAndElect(3);
@@ -285,9 +277,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName(
-      "A member whose task still hangs after a hand-over leads again when the last eligible"
-          + " member has left")
+  @DisplayName("A member with a hanging task becomes leader again once the last eligible member has left the cluster")
   @SuppressWarnings("FutureReturnValueIgnored") // The test lets time pass instead.
   void followerIsLastResort() {
     VirtualMember first = startAndElect(3);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The diagnoses that depend on a wait. {@code DiagnosisTest} has the same cases in real time. */
-@DisplayName("A member's diagnosis, in simulated time")
+@DisplayName("A member's diagnostics, tested with simulated time")
 class VirtualDiagnosisTest {
 
   private final VirtualCluster cluster =
@@ -27,9 +27,7 @@ class VirtualDiagnosisTest {
           Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList(), StartOptions.DEFAULTS);
 
   @Test
-  @DisplayName(
-      "A member does not log a warning while it waits for its peers to start, and no problem is"
-          + " diagnosed once a quorum has started")
+  @DisplayName("A member does not log a warning while waiting for its peers to start, and does not report a problem once a quorum is running")
   void silentPeers() {
     List<String> warnings = new ArrayList<>();
     List.of("a", "b", "c").forEach(cluster::crash);

@@ -87,7 +87,7 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("The log queue writes lines in order, each with its level and its cause")
+  @DisplayName("The log queue writes lines in order, and preserves each line's level and exception")
   void inOrder() {
     add(Level.INFO, "one");
     queue.add(
@@ -110,9 +110,7 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName(
-      "While the logger is blocked, the log queue does not block its callers, and counts the lines"
-          + " that it drops")
+  @DisplayName("While the logger is blocked, the log queue drops and counts lines instead of blocking its callers")
   void blocked() throws Exception {
     CountDownLatch read = new CountDownLatch(1);
     pipe.read = read;
@@ -156,8 +154,7 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName(
-      "The log queue starts writing lines of a level after that level is enabled at run time")
+  @DisplayName("The log queue starts writing lines at a log level once that level is enabled at run time")
   void wantedLater() {
     pipe.least = Level.WARNING;
     add(Level.INFO, "unwanted");
@@ -172,9 +169,7 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName(
-      "The log queue caches the enabled levels, so that lines of a disabled level rarely cause a"
-          + " call to the logger")
+  @DisplayName("The log queue caches which levels are enabled, so logging at a disabled level rarely calls the logger")
   void seldomAsked() {
     pipe.least = Level.WARNING;
     long begun = System.nanoTime();
@@ -242,9 +237,7 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName(
-      "If 10,000 closing groups log the same warning, the log queue writes it once, and writes the"
-          + " number of duplicates at the last flush")
+  @DisplayName("If 10,000 closing groups log the same warning, the log queue writes the warning once and the duplicate count at the final flush")
   void manyGroups() {
     pipe.least = Level.INFO;
     for (int group = 0; group < 10_000; group++) {
@@ -264,9 +257,7 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName(
-      "If a second group logs the same line as the first group, the log queue writes that line at"
-          + " DEBUG")
+  @DisplayName("If two groups log the same line, the log queue writes the second group's line at DEBUG level")
   void secondGroup() {
     for (String group : List.of("g", "h")) {
       queue.addOrCount("x", line(Level.INFO, group, 7, "x"));
@@ -276,9 +267,7 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName(
-      "The log queue writes an event's log line, and the number of its duplicates, to the event"
-          + " logger instead of the main logger")
+  @DisplayName("The log queue sends an event's log line and duplicate count to the event logger instead of the main logger")
   void repeatsEvent() {
     Pipe events = new Pipe();
     pipe.least = Level.INFO;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The conditions that a running member leaves before a test could see them. */
-@DisplayName("The health condition of a member")
+@DisplayName("A member's health status")
 class HealthCheckTest {
 
   private static final Configuration BOOTSTRAPPED =
@@ -39,9 +39,7 @@ class HealthCheckTest {
   }
 
   @Test
-  @DisplayName(
-      "A member is not ready while other members report a leader from which it does not receive"
-          + " heartbeats")
+  @DisplayName("A member is not ready if other members report a leader but the member is not receiving that leader's heartbeats")
   void leaderUnheard() {
     NodeView view = view(Role.FOLLOWER, Lease.NONE, BOOTSTRAPPED);
     assertEquals(Condition.LEADER_UNHEARD, HealthCheck.condition(view, true, 10));
@@ -60,9 +58,7 @@ class HealthCheckTest {
   }
 
   @Test
-  @DisplayName(
-      "A member is not ready until the initial members, found by discovery, have agreed on the"
-          + " member list")
+  @DisplayName("A member is not ready until the discovered initial members have agreed on the member list")
   void gathering() {
     Configuration gathered = new Configuration(BOOTSTRAPPED.id(), -1, BOOTSTRAPPED.members());
     NodeView view = view(Role.FOLLOWER, Lease.NONE, gathered);

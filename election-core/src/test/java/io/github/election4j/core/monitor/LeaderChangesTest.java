@@ -48,9 +48,7 @@ class LeaderChangesTest {
   }
 
   @Test
-  @DisplayName(
-      "The log line for a new leader includes the time without a leader and the age of the"
-          + " previous leader's last heartbeat")
+  @DisplayName("The log line for a new leader includes the time without a leader and the time since the previous leader's last heartbeat")
   void silence() {
     followB();
     changes.onEvidence("c", Evidence.CONNECT_REFUSED, nanos(1_010));
@@ -89,8 +87,7 @@ class LeaderChangesTest {
   }
 
   @Test
-  @DisplayName(
-      "On the previous leader, the log line for a new leader states why the leadership was lost")
+  @DisplayName("The previous leader's log line about a new leader states why leadership was lost")
   void ownLoss() {
     elect("a", 1, 0);
     changes.onEvent(new ElectionEvent.LeadershipLost(1, "its lease expired"), Cause.LEASE_ENDED, 0);
@@ -128,9 +125,7 @@ class LeaderChangesTest {
   }
 
   @Test
-  @DisplayName(
-      "A member does not log a failover if it loses contact with the leader and finds the same"
-          + " leader again in the same term")
+  @DisplayName("A member does not log a failover if it loses contact with the leader and then regains contact in the same term")
   void sameLeader() {
     followB();
     forget(1_200);

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The lease margin of a member")
+@DisplayName("A member's lease margin, which shows how close the lease came to expiring")
 class LeaseMarginTest {
 
   private final LeaseMargin margin = new LeaseMargin();
@@ -32,7 +32,7 @@ class LeaseMarginTest {
   }
 
   @Test
-  @DisplayName("The lease margin is unknown until the lease has been renewed")
+  @DisplayName("The lease margin metric is unknown until the lease has been renewed")
   void notRenewed() {
     assertEquals(Optional.empty(), margin.smallest());
     show(until(100), 0);
@@ -52,9 +52,7 @@ class LeaseMarginTest {
   }
 
   @Test
-  @DisplayName(
-      "The lease margin becomes zero when the lease expires, and is unchanged when the lease is"
-          + " given up")
+  @DisplayName("The lease margin metric drops to zero when the lease expires, but does not change when the leader gives up the lease")
   void ends() {
     show(until(100), 0);
     show(until(150), 40);

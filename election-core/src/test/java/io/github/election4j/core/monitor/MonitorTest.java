@@ -49,7 +49,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The monitor of a member")
+@DisplayName("A member's monitor, which tracks counters and health")
 class MonitorTest {
 
   private static final MachineSettings SETTINGS =
@@ -188,9 +188,7 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName(
-      "After the lease has been lengthened, a heartbeat reply is reported as late only if it"
-          + " exceeds the new tolerated delay")
+  @DisplayName("After the lease has been lengthened, a heartbeat reply is reported as late only if its delay exceeds the new tolerated delay")
   void lateForTheTimesInForce() {
     PeerListener peer = peer();
     monitor.onTimesChanged(STRETCHED);
@@ -201,9 +199,7 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName(
-      "The monitor publishes every Counter constant in both byName() and byPath() of the named"
-          + " counters")
+  @DisplayName("Every Counter constant appears in both byName() and byPath() of a member's named counters")
   void furtherCounters() {
     for (Counter counter : Counter.values()) {
       assertEquals(0, monitor.namedCounters().byName().get(counter.key()));
@@ -214,9 +210,7 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName(
-      "A follower reports LEADER_UNHEARD after ten configured election timeouts without a"
-          + " heartbeat, or three lengthened timeouts")
+  @DisplayName("A follower reports LEADER_UNHEARD when heartbeats stop for ten configured election timeouts, or for three lengthened timeouts")
   void silenceForTheTimesInForce() {
     clock.pause(Duration.ofMillis(3_500));
     assertEquals(Condition.LEADER_UNHEARD, monitor.health().condition());

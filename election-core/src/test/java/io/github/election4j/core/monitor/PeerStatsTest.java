@@ -27,7 +27,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The statistics of a peer")
+@DisplayName("Per-peer statistics")
 class PeerStatsTest {
 
   private static final long DISK = 77;
@@ -101,9 +101,7 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName(
-      "The time for which a peer has been unresponsive is measured from the first of a series of"
-          + " failed calls")
+  @DisplayName("A peer's unresponsive period is measured from the first call in a series of failed calls")
   void silent() {
     callInVain(5);
     callInVain(70);
@@ -112,9 +110,7 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName(
-      "A period in which a peer was not called is not included in the time for which the peer has"
-          + " been unresponsive")
+  @DisplayName("A peer's unresponsive period does not include time during which the peer was not called")
   void notAsked() {
     callInVain(5);
     callInVain(5 + MAX_GAP);
@@ -125,9 +121,7 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName(
-      "While calls to a peer fail, a request from that peer is treated as a sign of life only if"
-          + " it arrived after the failures began")
+  @DisplayName("While calls to a peer fail, a request from the peer shows that it is alive only if the request arrived after the failures began")
   void calls() {
     callInVain(5);
     stats.onRequest(new Sender("b", 1, DISK), "host:2", Verdict.GRANTED, 30);
@@ -182,9 +176,7 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName(
-      "The problem description for an unknown host contains 'unknown host' only once, even if the"
-          + " exception message also contains it")
+  @DisplayName("The problem description for an unknown host contains 'unknown host' only once, even if the exception message contains the same words")
   void unknownHost() {
     for (String message : List.of("host", "unknown host host")) {
       stats.onCallFailed(new UnknownHostException(message), 5, MAX_GAP);

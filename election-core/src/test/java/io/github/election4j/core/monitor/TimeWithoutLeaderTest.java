@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A member's time without a leader")
+@DisplayName("The time that a member spends without a leader")
 class TimeWithoutLeaderTest {
 
   private TimeWithoutLeader absence = new TimeWithoutLeader(true, 100, 0, 0);

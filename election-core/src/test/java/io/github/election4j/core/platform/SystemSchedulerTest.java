@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The scheduler of a process")
+@DisplayName("The process-wide scheduler")
 class SystemSchedulerTest {
 
   private final SystemScheduler scheduler = SystemScheduler.start(SystemPlatform.INSTANCE);
@@ -31,9 +31,7 @@ class SystemSchedulerTest {
   }
 
   @Test
-  @DisplayName(
-      "The scheduler runs a timer on a platform thread and never early, even after another timer"
-          + " has thrown an Error")
+  @DisplayName("The scheduler runs timers on a platform thread, never before they are due, even after another timer has thrown an Error")
   void timers() {
     long atNanos = System.nanoTime() + Duration.ofMillis(5).toNanos();
     scheduler.scheduleAt(

@@ -50,9 +50,7 @@ class ApplicationsTest extends PlayedReplicas {
     "b, 1, true, false",
     "ac, 60, true, false"
   })
-  @DisplayName(
-      "A replica joins a listed process's cluster only if the process is older than any stale"
-          + " lookup, or each lists both addresses")
+  @DisplayName("A replica joins a listed peer's cluster only if the peer has been up longer than a lookup can be stale, or both list both addresses")
   void joinsOnEvidence(String list, long uptime, boolean listsBoth, boolean joins) {
     listed = list;
     leads('b', ORIGIN, () -> details(-uptime * SECOND, listsBoth));
@@ -63,9 +61,7 @@ class ApplicationsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"60, true", "1, false"})
-  @DisplayName(
-      "A replica joins an unlisted leader only if a process of the replica's own"
-          + " application refers it to that leader")
+  @DisplayName("A replica joins a leader that is not on the replica list only if referred by a process of the same application")
   void followsOwnMember(long uptime, boolean joins) {
     listed = "b";
     reports(
@@ -81,9 +77,7 @@ class ApplicationsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"60, true", "1, false"})
-  @DisplayName(
-      "A replica derives a peer's uptime from the peer's incarnation number if the peer's"
-          + " older version does not report an uptime")
+  @DisplayName("If a peer runs an older version that does not report its uptime, a replica derives the uptime from the peer's incarnation number")
   void joinsReleasedCluster(long uptime, boolean joins) {
     listed = "b";
     incarnation = wallMillis() - uptime * 1_000;
@@ -93,9 +87,7 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A leading replica does not ask to join another cluster whose leader it finds at a"
-          + " listed address")
+  @DisplayName("A leading replica does not ask to join another cluster when it finds that cluster's leader at a listed address")
   void stopsCallingOtherLeader() {
     listed = "abcz";
     leads('z', OTHER, () -> details(now, false));
@@ -104,9 +96,7 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A replica that becomes the leader looks up the replica list at once, however recent"
-          + " its last lookup was")
+  @DisplayName("A replica that becomes leader looks up the replica list immediately, even if the last lookup was recent")
   void looksUpAsNewLeader() {
     listed = "abc";
     review(without(Configuration.NONE));
@@ -128,9 +118,7 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A replica leaves a newly started process out of the bootstrap once its address has been"
-          + " dropped from the replica list")
+  @DisplayName("A replica excludes a newly started process from the bootstrap once that process's address is no longer on the replica list")
   void foundsWithoutDroppedAddress() {
     listed = "ab";
     search(20);
@@ -209,8 +197,7 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A leader notifies the members that are missing from its replica list, and warns about them")
+  @DisplayName("A leader notifies any member that is missing from the leader's replica list, and logs a warning")
   void tellsUnlistedMembers() {
     listed = "ay";
     pass(9, time -> leading("abc", "bc", time));
@@ -229,9 +216,7 @@ class ApplicationsTest extends PlayedReplicas {
     "y, true, false",
     "a, true, false"
   })
-  @DisplayName(
-      "A replica leaves its cluster only if the replica and its leader are both missing from"
-          + " each other's replica lists")
+  @DisplayName("A replica leaves its cluster only if the replica and the leader are each missing from the other's replica list")
   void leavesOtherCluster(String list, boolean unlisted, boolean leaves) {
     listed = list;
     leads('b', ORIGIN, () -> details(-HOUR, false));
@@ -248,9 +233,7 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A replica stays in its cluster if the leader that reported it as unlisted has stopped"
-          + " before the replica checks its own list")
+  @DisplayName("A replica stays in its cluster if a leader reports the replica as unlisted but stops before the replica has checked its own list")
   void staysAfterLeaderHasEnded() {
     listed = "abc";
     leads('b', ORIGIN, () -> details(-HOUR, false));

@@ -139,9 +139,7 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A replica does not bootstrap a cluster while the pod that replies at a listed address"
-          + " is not the listed pod")
+  @DisplayName("A replica does not bootstrap a cluster while a different pod than expected replies at a listed address")
   void foundsWithoutStranger() {
     listed = "a1 b0";
     runs("b1", Optional.empty());
@@ -167,9 +165,7 @@ class PodsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"true, aB", "false, ''"})
-  @DisplayName(
-      "While a leader's pod lookups fail, it admits a pod only if that pod's own list includes"
-          + " both the pod and the leader")
+  @DisplayName("While its pod lookups fail, a leader admits a pod only if that pod's own list includes both the pod and the leader")
   void admitsWithoutList(boolean listsBoth, String wanted) {
     failure = Optional.of("403");
     reports(
@@ -226,9 +222,7 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "Until the Kubernetes API server first replies, a replica reports that it is waiting for"
-          + " the server, not that the selector is wrong")
+  @DisplayName("Until the Kubernetes API server first replies, a replica reports that it is waiting for the server instead of reporting a wrong selector")
   void waitsForFirstAnswer() {
     String text =
         policy.review(without(Configuration.NONE), false, wallMillis(), now).progress().text();
@@ -236,9 +230,7 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A replica reports that it is waiting for a listed replica that has not found its own"
-          + " pod yet")
+  @DisplayName("A replica reports that it is waiting for a listed peer that has not yet found itself in the pod list")
   void namesStartingReplica() {
     listed = "a1 b1";
     reports(
@@ -335,9 +327,7 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A replica whose pod appears late in the pod list waits a few more seconds for a leader"
-          + " before it reports being stalled")
+  @DisplayName("A replica whose pod is listed late waits a few more seconds for a leader before reporting that it is stalled")
   void isNotStalledWhenListedLate() {
     listed = "b1";
     search(20);
@@ -389,9 +379,7 @@ class PodsTest extends PlayedReplicas {
     "abc, bc, 401, 2, '', ''",
     "abc, bc, 503, 30, '', ''"
   })
-  @DisplayName(
-      "A leader hands over if the Kubernetes API server rejects its token for two seconds and"
-          + " another member can lead")
+  @DisplayName("A leader hands over if the Kubernetes API server rejects the leader's token for two seconds and another member can lead")
   void handsOverWithoutToken(
       String members,
       String answering,
@@ -407,9 +395,7 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A leader hands over if its pod lookups fail and it is missing from the pod list of a"
-          + " replica that asks to join")
+  @DisplayName("A leader whose pod lookups fail hands over if a joining replica's pod list does not include the leader")
   void handsOverForApplicant() {
     failure = Optional.of("503");
     reports(
@@ -447,9 +433,7 @@ class PodsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"abc, a1 b1 c1, 1", "abc, a1 b1 c0 c1, 1", "Abc, a1 b1 c1, 0"})
-  @DisplayName(
-      "A voting follower fetches the pod list once to learn the pod names of new members, but"
-          + " an observer does not fetch it")
+  @DisplayName("A voting follower fetches the pod list once to learn the pod names of new members, but an observer never fetches the list")
   void restsAsFollower(String members, String pods, long requests) {
     listed = pods;
     pass(600, time -> following('b', members));

@@ -31,9 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
-  @DisplayName(
-      "A replica bootstraps a cluster with all listed processes, but only after waiting for as"
-          + " long as the replica list can be stale")
+  @DisplayName("A replica bootstraps a cluster with all listed processes, but first waits out the replica list's maximum staleness")
   void bootstraps() {
     listed = "ab";
     reports('b', Report.State.EMPTY, Optional.empty());
@@ -45,9 +43,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A replica bootstraps only from a lookup that began after every initial member had"
-          + " reported that it has no cluster")
+  @DisplayName("A replica bootstraps only with the result of a lookup that began after every initial member had reported having no cluster")
   void looksUpAgain() {
     listed = "ab";
     reports('b', Report.State.STARTING, Optional.empty());
@@ -69,9 +65,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
     "abc, Waiting for 1 of 3 replicas to start: c. No reply from c (connection refused).",
     "'', the result is empty"
   })
-  @DisplayName(
-      "A replica does not bootstrap unless it is listed and all listed replicas reply, and"
-          + " it reports what it is waiting for")
+  @DisplayName("A replica does not bootstrap until it is on the replica list and all listed replicas reply, and reports the reason for waiting")
   void waits(String list, String reason) {
     listed = list;
     reports('b', Report.State.EMPTY, Optional.empty());
@@ -103,9 +97,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "If a peer does not report its uptime, the replica that proposes the bootstrap times the"
-          + " peer's bootstrap delay itself")
+  @DisplayName("If a peer does not report its uptime, the replica that proposes the bootstrap measures the peer's waiting time locally")
   void timesReleasedFounder() {
     listed = "ab";
     search(30);
@@ -228,9 +220,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A replica reports being stalled if it still has no leader after the bootstrap delay, or"
-          + " immediately if the cluster is full")
+  @DisplayName("A replica reports that it is stalled if there is still no leader after the bootstrap delay, or immediately if the cluster is full")
   void stalls() {
     listed = "b";
     search(30);
@@ -264,9 +254,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "If lookup results may be truncated, a silent address that a lookup omits still blocks"
-          + " the bootstrap for a while")
+  @DisplayName("If lookup results may be truncated, an unresponsive address blocks the bootstrap for a while even after a lookup omits the address")
   void remembersPartialAnswers() {
     "bcdefgh"
         .chars()
@@ -282,9 +270,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "After a silent address leaves the replica list, a replica bootstraps as soon as the"
-          + " longest possible lease has expired")
+  @DisplayName("After an unresponsive address is removed from the replica list, a replica bootstraps as soon as the longest possible lease has expired")
   void waitsForLeaseOfDroppedAddress() {
     listed = "ab";
     search(20);
@@ -300,9 +286,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "After failed lookups, a replica measures its wait for a silent peer's lease from the"
-          + " first lookup that omits the peer")
+  @DisplayName("After failed lookups, a replica's wait for an unresponsive peer's lease to expire starts at the first lookup that omits the peer")
   void waitsForLeaseAfterOutage() {
     listed = "ab";
     search(20);
@@ -316,9 +300,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A replica waits for the longest possible lease after its first lookup before it"
-          + " bootstraps, in case a leader has just stopped")
+  @DisplayName("A replica does not bootstrap until the longest possible lease has elapsed since its first lookup, in case a leader has just stopped")
   void waitsForLeaseAfterFirstAnswer() {
     search(20);
     listed = "a";
@@ -329,9 +311,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A process that has left the replica list still blocks a bootstrap if it replies that it"
-          + " belongs to a cluster")
+  @DisplayName("A process that is no longer on the replica list still blocks a bootstrap by replying that it belongs to a cluster")
   void keepsDroppedAddressThatAnswers() {
     reports(
         'b', Report.State.IN_CLUSTER, ORIGIN - 1, Optional.empty(), () -> details(-HOUR, false));
@@ -401,9 +381,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"a, true", "abc, false", "ab, false", "'', false", "x, false"})
-  @DisplayName(
-      "A replica without a leader restarts as a new member only if its replica list includes"
-          + " itself but omits most of the voters")
+  @DisplayName("A replica without a leader restarts as a new member only if the replica list includes the replica but omits most of the voters")
   void startsAgain(String list, boolean restarts) {
     listed = list;
 
@@ -429,9 +407,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "The first leader of a replica cluster resigns and restarts as a new member if an"
-          + " initial member prevents it from becoming active")
+  @DisplayName("A replica cluster's first leader resigns and restarts as a new member if it cannot become active because of another initial member")
   void givesUpFounding() {
     listed = "ab";
     Configuration first =
@@ -457,9 +433,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A closing replica without a leader finishes closing when no peer has contacted it"
-          + " for a while")
+  @DisplayName("A replica that is closing without a leader completes the close once peers have stopped contacting it for a while")
   void leavesAlone() {
     listed = "ab";
     policy.leave();
@@ -479,9 +453,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A closing replica does not wait to be removed from the cluster if the leader has a"
-          + " majority without it")
+  @DisplayName("A closing replica does not wait to be removed from the cluster if the leader has a majority without that replica")
   void leavesBusyLeader() {
     listed = "abc";
     reports('b', Report.State.LEAVING, Optional.of(member('b')));
@@ -531,9 +503,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName(
-      "A replica whose fellow members are silent reports that it is waiting for them to"
-          + " reply, not for them to start")
+  @DisplayName("If the other members are unresponsive, a replica reports that it is waiting for them to reply rather than to start")
   void waitsForFrozenVoters() {
     listed = "abc";
 

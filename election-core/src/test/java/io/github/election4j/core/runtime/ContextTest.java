@@ -45,9 +45,7 @@ class ContextTest {
   }
 
   @Test
-  @DisplayName(
-      "Each run of a task has the thread locals and class loader of the registering thread, even if"
-          + " an earlier run changed them")
+  @DisplayName("Each run of a task uses the registering thread's thread locals and class loader, even if an earlier run changed them")
   void tasks() throws Exception {
     try (InMemoryCluster cluster = Clusters.quick(1)) {
       Election member = cluster.member(Clusters.agreed(cluster).id());
@@ -97,9 +95,7 @@ class ContextTest {
   }
 
   @Test
-  @DisplayName(
-      "Each call of a vote store runs with the thread locals and class loader of the thread that"
-          + " opened the store")
+  @DisplayName("Each call to a vote store runs with the thread locals and class loader of the thread that opened the store")
   void stores() throws Exception {
     CompletableFuture<DiskExecutor> store = new CompletableFuture<>();
     as("red", () -> store.complete(SystemPlatform.INSTANCE.newInheritingDiskExecutor()));
@@ -121,9 +117,7 @@ class ContextTest {
   }
 
   @Test
-  @DisplayName(
-      "A shared thread of the library inherits neither the thread locals nor the class loader of"
-          + " the thread that starts it")
+  @DisplayName("The library's shared threads inherit neither thread locals nor the class loader from the thread that starts them")
   void sharedThreads() throws Exception {
     CompletableFuture<String> seen = new CompletableFuture<>();
     as(

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("The counters of a member")
+@DisplayName("A member's counters")
 class CountersTest {
 
   private static final Answers NONE = new Answers(0, Map.of());
@@ -92,9 +92,7 @@ class CountersTest {
   // ---- elections
 
   @Test
-  @DisplayName(
-      "A member's counters record the elections that it starts and wins, and do not include"
-          + " pre-votes in the elections")
+  @DisplayName("A member counts the elections that it starts and wins, and does not count a pre-vote as an election")
   void wonElection() {
     member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE.plusNanos(2));
     assertEquals(Role.PRE_CANDIDATE, member.role());
@@ -159,9 +157,7 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName(
-      "A member's counters record its election as INTERRUPTED if another initial member turns out"
-          + " to have a different member list")
+  @DisplayName("A member counts an election as INTERRUPTED if another initial member turns out to have a different member list")
   void foundersDiffer() {
     Configuration given = Configurations.bootstrap(PlayedPeers.MEMBERS);
     Configuration others = Configurations.bootstrap(PlayedPeers.MEMBERS.subList(1, 3));
@@ -175,9 +171,7 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName(
-      "A member's counters record the defeat BEFORE_OWN_VOTE if its election ends before its own"
-          + " vote is durable")
+  @DisplayName("A member counts an election as lost with BEFORE_OWN_VOTE if the election ends before the member's own vote is durable")
   void beforeOwnVote() {
     disk.hang();
     member.beginElection();
@@ -218,7 +212,7 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName("A member's counters record a leadership gained through a hand-over as HANDED_OVER")
+  @DisplayName("A member that becomes leader through a hand-over counts the leadership under Gain.HANDED_OVER")
   void inherited() {
     inherit();
     member.answer("c", VoteRequest.class, Verdict.GRANTED);
@@ -227,9 +221,7 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName(
-      "A member's counters record the gain as NO_LEADER if the member wins an ordinary election"
-          + " after a failed hand-over")
+  @DisplayName("A member that wins an ordinary election after a failed hand-over counts the leadership under Gain.NO_LEADER")
   void inheritedInVain() {
     inherit();
     member.fail("b", VoteRequest.class);
@@ -314,7 +306,7 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName("A member's counters include the counters of its transport unchanged")
+  @DisplayName("A member's counters include the transport's counters, unmodified")
   void transport() {
     assertEquals(Map.of("connections-accepted", 3L), member.counters().messages().transport());
   }

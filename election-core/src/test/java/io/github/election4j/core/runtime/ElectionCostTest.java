@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Counts, where a benchmark has times: each hand-over to another thread waits for a processor. */
-@DisplayName("The threads that an election uses")
+@DisplayName("The threads that send requests during a leader election")
 @Isolated("Elections of one process take turns: the thread of another one could begin this one's")
 class ElectionCostTest {
 

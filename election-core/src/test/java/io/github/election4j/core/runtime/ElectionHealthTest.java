@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** A test for each row of the table in {@link ElectionHealth}. */
-@DisplayName("The liveness and readiness of a member")
+@DisplayName("A member's liveness and readiness")
 class ElectionHealthTest {
 
   private static final Member VOTER = Member.of("a", "place-1");
@@ -77,7 +77,7 @@ class ElectionHealthTest {
   }
 
   @Test
-  @DisplayName("A leader and its observer are live and ready, and a closed member is neither")
+  @DisplayName("A leader and an observer are live and ready, and a closed member is neither")
   void leaderAndObserver() {
     Election observer = member("b").volatileVotes().member(VOTER).member(OBSERVER).start();
     Election leader = voter().volatileVotes().start();

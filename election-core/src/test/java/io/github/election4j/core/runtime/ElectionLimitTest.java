@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The limit of open elections")
+@DisplayName("The limit on open Election instances")
 class ElectionLimitTest {
 
   private final HostRegistry hosts = new HostRegistry(SystemPlatform.INSTANCE, 2);
@@ -39,9 +39,7 @@ class ElectionLimitTest {
   }
 
   @Test
-  @DisplayName(
-      "At the limit of open elections, start() fails without touching the disk, and succeeds once"
-          + " another election is closed")
+  @DisplayName("At the limit on open Election instances, start() fails without touching the disk, and succeeds once another Election is closed")
   void start() {
     Path state = directory.resolve("c");
     List<Election> open =
@@ -61,9 +59,7 @@ class ElectionLimitTest {
   }
 
   @Test
-  @DisplayName(
-      "startAll() does not start any member if the new and the open elections together would"
-          + " exceed the limit of open elections")
+  @DisplayName("startAll() does not start any member if the total would exceed the limit on open Election instances")
   void startAll() {
     Election open = member("a").volatileVotes().start();
     try {
@@ -84,9 +80,7 @@ class ElectionLimitTest {
   }
 
   @Test
-  @DisplayName(
-      "The limit of open elections is enforced even for concurrent starts that all passed the"
-          + " preliminary limit check")
+  @DisplayName("The limit on open Election instances is enforced even if several concurrent starts have passed the preliminary check")
   void concurrentStarts() {
     List<Host> acquired = List.of(hosts.acquire(), hosts.acquire());
     assertThrows(ElectionException.class, hosts::acquire);
@@ -95,7 +89,7 @@ class ElectionLimitTest {
   }
 
   @Test
-  @DisplayName("By default, a process can have at most 65,535 open elections")
+  @DisplayName("By default, a process can have at most 65,535 open Election instances")
   void byDefault() {
     HostRegistry standard = new HostRegistry(SystemPlatform.INSTANCE);
     standard.requireRoom(65_535);

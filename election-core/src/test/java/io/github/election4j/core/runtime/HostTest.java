@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each test has class loaders of its own, and so hosts that no other test uses. */
-@DisplayName("The Host, which owns the threads that the elections of a process share")
+@DisplayName("The Host, which owns the threads that all Election instances in a process share")
 class HostTest {
 
   /** Starts a member that is alone. Called by name, since another class loader has this class. */
@@ -70,9 +70,7 @@ class HostTest {
   }
 
   @Test
-  @DisplayName(
-      "The shared threads of a process can still close an election while 200 other elections hang"
-          + " during their close")
+  @DisplayName("The shared threads can still close an Election while 200 other Election instances hang during their close")
   void closesBesideMany() throws Exception {
     Host host = new Host(SystemPlatform.INSTANCE);
     CountDownLatch others = new CountDownLatch(1);
@@ -90,9 +88,7 @@ class HostTest {
   }
 
   @Test
-  @DisplayName(
-      "A Host that has already been released still closes a failed election on a thread other than"
-          + " the caller's")
+  @DisplayName("A Host that has already been released still closes a failed Election asynchronously, not on the caller's thread")
   void closesAfterItsEnd() throws Exception {
     Host host = new Host(SystemPlatform.INSTANCE);
     host.release();
@@ -166,9 +162,7 @@ class HostTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName(
-      "The elections of a process share a fixed set of threads, which terminate when the last"
-          + " election is closed")
+  @DisplayName("All Election instances in a process share a fixed set of threads, which terminate when the last Election is closed")
   void sharedByAll() throws Exception {
     try (URLClassLoader loader = loader()) {
       List<AutoCloseable> elections = new ArrayList<>();

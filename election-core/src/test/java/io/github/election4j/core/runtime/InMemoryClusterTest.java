@@ -113,9 +113,7 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName(
-      "With yieldAfter(), the leadership in an InMemoryCluster returns to the member with the"
-          + " highest priority")
+  @DisplayName("With yieldAfter(), leadership of an InMemoryCluster returns to the member with the highest priority")
   void leadershipReturns() throws Exception {
     Duration steady = Clusters.CALM.timing().maxElectionTimeout();
     try (InMemoryCluster cluster =

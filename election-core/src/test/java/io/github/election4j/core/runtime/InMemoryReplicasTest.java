@@ -91,9 +91,7 @@ class InMemoryReplicasTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName(
-      "A replica interrupts an address supplier that never returns, and becomes leader with the"
-          + " supplier's next result")
+  @DisplayName("A replica interrupts a hanging call to its address supplier, and becomes leader after the next call succeeds")
   void surviveHangingSupplier() {
     AtomicBoolean first = new AtomicBoolean(true);
     AtomicBoolean interrupted = new AtomicBoolean();

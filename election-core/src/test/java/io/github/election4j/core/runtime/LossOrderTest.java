@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The order of events when a leadership begins and ends")
+@DisplayName("The order of events when a member gains and loses leadership")
 class LossOrderTest {
 
   private final CountDownLatch release = new CountDownLatch(1);
@@ -51,9 +51,7 @@ class LossOrderTest {
   }
 
   @Test
-  @DisplayName(
-      "When the leadership is lost, the Leadership becomes invalid first, then tasks are"
-          + " interrupted, and then listeners are notified")
+  @DisplayName("When leadership is lost, the Leadership object is invalidated first, then tasks are interrupted, and finally listeners are notified")
   void order() {
     CompletableFuture<Thread> task = new CompletableFuture<>();
     CountDownLatch running = new CountDownLatch(3);
@@ -119,7 +117,7 @@ class LossOrderTest {
   }
 
   @Test
-  @DisplayName("Event timestamps never decrease while a member gains the leadership")
+  @DisplayName("Event timestamps never decrease while a member is becoming leader")
   void neverBack() {
     try (HandDrivenGroup member = new HandDrivenGroup(new TestStore())) {
       member.campaign();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@DisplayName("Resource use over many elections")
+@DisplayName("Resource use over many successive leader elections")
 @Tag("thorough")
 @Isolated("it counts the threads and the heap of the process")
 class ManyElectionsTest {
@@ -42,9 +42,7 @@ class ManyElectionsTest {
   @TempDir private Path directory;
 
   @Test
-  @DisplayName(
-      "Neither the thread count nor the heap usage grows while a cluster goes through many"
-          + " elections")
+  @DisplayName("Neither the thread count nor the heap usage grows while a cluster goes through many leader elections")
   void nothingGrows() throws Exception {
     try (InMemoryCluster cluster =
         InMemoryCluster.builder().members(3).each((id, builder) -> fast(builder)).start()) {

@@ -148,9 +148,7 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName(
-      "If updateMembers() times out, the exception states the current configuration, and the"
-          + " leader continues the change")
+  @DisplayName("If updateMembers() times out, the exception includes the current configuration, and the leader continues the change")
   void late() throws Exception {
     TimeoutException late =
         assertThrows(
@@ -164,9 +162,7 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName(
-      "If updateMembers() is interrupted, the exception states the current configuration, and the"
-          + " call can be repeated")
+  @DisplayName("If updateMembers() is interrupted, the exception includes the current configuration, and the call can be repeated")
   void cancelled() throws Exception {
     FutureTask<List<Member>> change =
         new FutureTask<>(() -> leader.updateMembers(foundersAnd(ABSENT), FOR_EVER));
@@ -182,9 +178,7 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName(
-      "If the leadership is lost during updateMembers(), the exception states the configuration,"
-          + " and the next leader can finish the change")
+  @DisplayName("If leadership is lost during updateMembers(), the exception includes the configuration, and the next leader can finish the change")
   void leaderLost() throws Exception {
     FutureTask<List<Member>> change =
         new FutureTask<>(() -> leader.updateMembers(foundersAnd(ABSENT), FOR_EVER));

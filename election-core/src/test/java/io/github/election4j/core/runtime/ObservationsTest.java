@@ -133,9 +133,7 @@ class ObservationsTest {
   }
 
   @Test
-  @DisplayName(
-      "An ElectionObserver that blocks delays neither the election nor the close of its member,"
-          + " and receives the events later")
+  @DisplayName("A blocking ElectionObserver does not delay electing a leader or closing the member, and receives the events later")
   void blocked() throws Exception {
     CountDownLatch release = new CountDownLatch(1);
     Observed late = new Observed();
@@ -166,9 +164,7 @@ class ObservationsTest {
   }
 
   @Test
-  @DisplayName(
-      "An ElectionObserver is notified of the start of a campaign, its durable write and its"
-          + " successful end")
+  @DisplayName("An ElectionObserver is notified when a campaign starts, when a disk write completes, and when the campaign succeeds")
   void campaign() {
     Observed observed = observers.get(leader());
     Await.until("its gain is told", () -> gains(observed) > 0, () -> observed);

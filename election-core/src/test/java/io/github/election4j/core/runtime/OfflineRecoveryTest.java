@@ -150,9 +150,7 @@ class OfflineRecoveryTest {
   }
 
   @Test
-  @DisplayName(
-      "Offline recovery refuses a member list that omits the member that owns the state directory,"
-          + " and reports that member's id")
+  @DisplayName("Offline recovery refuses a member list that omits the state directory's owner, and reports the missing member id")
   void ownerMustStay() throws IOException {
     save("a");
     VoteRecord before = load("a");

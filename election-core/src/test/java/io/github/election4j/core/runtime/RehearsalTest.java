@@ -129,9 +129,7 @@ class RehearsalTest {
   }
 
   @Test
-  @DisplayName(
-      "A process runs its warm-up elections once, after a leader is known, and the application's"
-          + " listener does not receive their events")
+  @DisplayName("A process runs its warm-up elections once, after a leader is known, and the application's listener does not receive warm-up events")
   void rehearses() {
     prepare(() -> {});
     parts.blocking().start(true);

@@ -53,9 +53,7 @@ class RehearsedClassesTest {
   }
 
   @Test
-  @DisplayName(
-      "Without warm-up elections, a failover loads or links dozens of library classes and call"
-          + " sites, which validates the measurement")
+  @DisplayName("As a control, a failover without warm-up elections loads or links dozens of library classes and call sites")
   void notRehearsed(TestReporter reporter) throws Exception {
     List<String> met = met(false);
     long ours = met.stream().filter(RehearsedClassesTest::isOurs).count();

@@ -76,9 +76,7 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "A follower refuses a pre-vote after a recent repeated heartbeat, and its transport keeps"
-          + " answering heartbeats automatically")
+  @DisplayName("A follower refuses a pre-vote shortly after an automatic heartbeat, and the transport keeps replying to heartbeats automatically")
   void preVote() {
     Repeated heartbeat = follow();
     member.passUnnoticed(HandDrivenGroup.HEARTBEAT.multipliedBy(9));
@@ -137,9 +135,7 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "A follower stops its transport's automatic heartbeat replies when it suspects that the"
-          + " leader has failed, but not another peer")
+  @DisplayName("A follower stops its transport's automatic heartbeat replies when the leader is suspected to have failed, but not when another peer is")
   void otherPeerIsLost() {
     Repeated heartbeat = follow();
 
@@ -152,9 +148,7 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "While the transport repeats heartbeats automatically, the leader does not send its own, and"
-          + " each reply renews the lease")
+  @DisplayName("While the transport repeats heartbeats automatically, the leader does not send extra heartbeats, and each reply renews the lease")
   void leader() {
     member.lead();
     ReplyReceiver toPeer = member.repeatTo("b", ended::incrementAndGet);
@@ -173,9 +167,7 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "A leader keeps its lease when the transport stops after repeating heartbeats to a single"
-          + " peer for a long time")
+  @DisplayName("A leader keeps its lease when the transport stops a long series of automatic heartbeats to a single peer")
   void leaderGoesOn() {
     member.lead();
     ReplyReceiver toPeer = member.repeatTo("b", ended::incrementAndGet);
@@ -191,9 +183,7 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "While the transport repeats heartbeats to one peer, the leader skips another peer only if"
-          + " that peer is suspected and a call failed")
+  @DisplayName("While one peer receives automatic heartbeats, the leader stops calling another peer only if a crash is suspected and a call has failed")
   void otherPeer() {
     member.lead();
     ReplyReceiver toB = member.repeatTo("b", ended::incrementAndGet);
@@ -242,9 +232,7 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "A leader resumes sending heartbeats itself if the transport reports that it stopped"
-          + " repeating them before reporting that it started")
+  @DisplayName("A leader resumes sending heartbeats itself if the transport reports the end of automatic heartbeats before reporting their start")
   void endBeforeBeginning() {
     member.lead();
     member.repeatTo("b", ReplyReceiver::repliesNoMore, () -> {});
@@ -354,9 +342,7 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "A late heartbeat from a cancelled series of repeated heartbeats does not reset the"
-          + " follower's election timeout")
+  @DisplayName("After automatic heartbeats have been cancelled, a late automatic heartbeat does not reset the follower's election timeout")
   void lateBeatOfEndedRepetition() {
     Repeated first = follow();
     member.hear(member.heartbeat("b", 7));

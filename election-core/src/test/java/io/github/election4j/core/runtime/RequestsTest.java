@@ -187,9 +187,7 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName(
-      "A member accepts an Envelope only if the caller is the sender named in the Envelope and"
-          + " presents that sender's identity")
+  @DisplayName("A member accepts an Envelope only if the caller matches the Envelope's sender and presents that sender's identity")
   void envelopes() {
     try (Election election = leading()) {
       String self = election.status().memberId();
@@ -238,9 +236,7 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName(
-      "A leader carries out a request to update the members, and its reply lists the resulting"
-          + " members")
+  @DisplayName("A leader carries out a request to update the members, and the reply lists the resulting members")
   void updatesMembers() throws Exception {
     try (Election election = leading()) {
       OrderReply reply =
@@ -281,7 +277,7 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("A member that does not lead answers resign and transfer requests with NOT_LEADER")
+  @DisplayName("A member that is not the leader replies NOT_LEADER to resign and transfer requests")
   void notLeading() throws Exception {
     try (Election election = member("a", "b", "c").start()) {
       for (ControlRequest order : List.of(new ResignRequest(), new TransferRequest("b"))) {
@@ -295,9 +291,7 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName(
-      "A member answers a peer's request while it runs, and refuses the request after it has failed"
-          + " or closed")
+  @DisplayName("A running member answers a peer's request, but a failed or closed member refuses the request")
   void answersPeers() throws Exception {
     TestStore store = new TestStore();
     Election election =

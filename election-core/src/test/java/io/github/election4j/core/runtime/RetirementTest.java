@@ -103,9 +103,7 @@ final class RetirementTest {
   }
 
   @Test
-  @DisplayName(
-      "A member that rejoins after Election.retire() cannot vote among peers that kept their old"
-          + " vote records (design, section 5)")
+  @DisplayName("After Election.retire(), a member that rejoins cannot vote if its peers have kept their old vote records (design, section 5)")
   void retiredMemberHasNoVote() throws Exception {
     Election keepsDirectoryOpen = start("b", "other", "b");
     do {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** However and whenever a member ends, all of it ends. */
-@DisplayName("Closing and failure of a member")
+@DisplayName("A member that closes or fails")
 class RuntimeEndTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -77,8 +77,7 @@ class RuntimeEndTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName(
-      "A member can be closed at any moment of an election, even while all its requests hang")
+  @DisplayName("A member can be closed at any point during a leader election, even while all its requests hang")
   void atAnyInstant() {
     HangingTransport transport = new HangingTransport();
     SplittableRandom random = new SplittableRandom(42);
@@ -94,7 +93,7 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("A listener can close its own member, and then still receives the remaining events")
+  @DisplayName("A listener can close its own member, and still receives the remaining events")
   void closedFromListener() {
     AtomicReference<Optional<Election>> self = new AtomicReference<>(Optional.empty());
     Recorder recorder = new Recorder();
@@ -280,7 +279,7 @@ class RuntimeEndTest {
   }
 
   @Test
-  @DisplayName("An interrupt of a caller never reaches the thread that saves the member's votes")
+  @DisplayName("Interrupting a caller never interrupts the thread that saves the member's votes")
   void interruptsDoNotReachTheStore() {
     TestStore store = new TestStore();
     try (Election election =

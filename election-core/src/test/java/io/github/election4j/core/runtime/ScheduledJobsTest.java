@@ -149,9 +149,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName(
-        "A scheduled job is listed on members that have not registered it, and the next leader"
-            + " repeats the job's interrupted run")
+    @DisplayName("A scheduled job is listed even on members that have not registered the job, and the next leader repeats an interrupted run")
     void records() throws Exception {
       InMemoryCluster cluster =
           InMemoryCluster.builder()
@@ -366,9 +364,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName(
-        "Like a task, a scheduled job has the class loader and the thread locals of the thread that"
-            + " registered it")
+    @DisplayName("Like a task, a scheduled job runs with the registering thread's class loader and thread locals")
     void context() throws Exception {
       Election leader = leaderWith(LONG);
       InheritableThreadLocal<String> tenant = new InheritableThreadLocal<>();
@@ -461,9 +457,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName(
-        "Closing the registration of a scheduled job interrupts the running job and makes its name"
-            + " available again")
+    @DisplayName("Closing a scheduled job's registration interrupts the current run and frees the job's name for reuse")
     void closesItsRegistration() {
       Election leader = leaderWith(LONG);
       CompletableFuture<ScheduledRun> started = new CompletableFuture<>();
@@ -479,9 +473,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName(
-        "runJobIfLeader() with a scheduled job's name is skipped while that job runs, and is"
-            + " otherwise recorded as a run of that job")
+    @DisplayName("A runJobIfLeader() call with a scheduled job's name is skipped while the job is running, and otherwise counts as a run of the job")
     void runByHand() throws Exception {
       Election leader = leaderWith(LONG);
       startReport(leader);
@@ -506,9 +498,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName(
-        "A scheduled job never overlaps runJobIfLeader() calls that use the job's name, and can"
-            + " make such a call itself")
+    @DisplayName("A scheduled job never overlaps a runJobIfLeader() call with the same name, but can make that call from within its own run")
     void racesWithCalls() throws Exception {
       Election leader = leaderWith(LONG);
       AtomicInteger open = new AtomicInteger();
@@ -599,7 +589,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("A scheduled job can close its own election")
+    @DisplayName("A scheduled job can close the Election that runs it")
     void closesItsElection() {
       Election leader = leaderWith(LONG);
       leader.schedule("job", ONCE, run -> leader.close());

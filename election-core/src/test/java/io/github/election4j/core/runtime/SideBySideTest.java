@@ -47,7 +47,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("Elections of many groups that share state directories")
+@DisplayName("Many groups that share state directories")
 class SideBySideTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -117,9 +117,7 @@ class SideBySideTest {
   }
 
   @Test
-  @DisplayName(
-      "If one of the elections passed to startAll() cannot start, none of the elections is left"
-          + " running")
+  @DisplayName("If one Election passed to startAll() cannot start, none of the others is left running")
   void allOrNone() throws Exception {
     List<ElectionBuilder> twice = Stream.of(0, 1, 0).map(group -> member("a", group, ALL)).toList();
     ElectionException refused =
@@ -131,9 +129,7 @@ class SideBySideTest {
   }
 
   @Test
-  @DisplayName(
-      "startAll() does not create any state directory if the settings of the last election in its"
-          + " list are invalid")
+  @DisplayName("startAll() does not create any state directory if the last Election in the list has invalid settings")
   void checkedFirst() {
     List<ElectionBuilder> members =
         List.of(member("a", 0, ALL), member("a", 1, ALL).minimumQuorum(4));
@@ -144,9 +140,7 @@ class SideBySideTest {
   }
 
   @Test
-  @DisplayName(
-      "closeAll() closes the elections concurrently, so that no election waits for another to"
-          + " close")
+  @DisplayName("closeAll() closes the Election instances concurrently, so that no Election waits for another to close")
   void endTogether() throws Exception {
     CountDownLatch running = new CountDownLatch(GROUPS);
     CyclicBarrier allInterrupted = new CyclicBarrier(GROUPS);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A task that begins a hand-over itself")
+@DisplayName("A task that initiates a hand-over")
 class TaskOrdersTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -102,9 +102,7 @@ class TaskOrdersTest {
   }
 
   @Test
-  @DisplayName(
-      "A task that tries to hand over after its member has lost the leadership receives a"
-          + " NotLeaderException")
+  @DisplayName("A task that tries to hand over after its member has lost leadership receives a NotLeaderException")
   void notLeading() throws Exception {
     Leader before = Clusters.agreed(cluster);
     Election leader = cluster.member(before.id());

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Damage to a vote file that several elections share")
+@DisplayName("Damage to a vote file that several groups share")
 final class SharedFileDamageTest {
 
   private static final Path PATH = Path.of("votes");
@@ -192,9 +192,7 @@ final class SharedFileDamageTest {
   }
 
   @Test
-  @DisplayName(
-      "A flipped bit in the newest update of a shared vote file causes a warning even if the"
-          + " unused space has no fill pattern")
+  @DisplayName("A flipped bit in the newest update of a shared vote file causes a warning, even if unused space is not marked with the fill pattern")
   void flippedBitsWithoutFiller() throws Exception {
     Disk disk = fileWithoutFiller();
     assertEquals(2, term(open(disk)));

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("Elections that share a state directory")
+@DisplayName("Groups that share a state directory")
 @Timeout(60)
 final class SharedVotesTest {
 
@@ -85,9 +85,7 @@ final class SharedVotesTest {
   }
 
   @Test
-  @DisplayName(
-      "Pending vote records of elections that share a state directory are written in one batch,"
-          + " and can all be loaded again")
+  @DisplayName("Pending vote records of groups that share a state directory are written in one batch, and can all be loaded again")
   void oneForceForMany() throws Exception {
     HeldDisk disk = new HeldDisk();
     List<FileVoteStore> stores = new ArrayList<>();

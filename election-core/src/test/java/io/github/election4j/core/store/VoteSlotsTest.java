@@ -28,7 +28,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A vote file with the records of several elections")
+@DisplayName("A vote file that holds records for several groups")
 final class VoteSlotsTest {
 
   private static final Path PATH = Path.of("votes");
@@ -37,9 +37,7 @@ final class VoteSlotsTest {
   private final Map<String, VoteRecord> durable = new HashMap<>();
 
   @Test
-  @DisplayName(
-      "A vote file loses no durable record if a write fails at any point and the power fails"
-          + " afterwards")
+  @DisplayName("A vote file does not lose a durable record if a write fails at any point and is followed by a power failure")
   void everyCrash() throws Exception {
     for (int seed = 0; seed < ROUNDS; seed++) {
       try {
@@ -125,9 +123,7 @@ final class VoteSlotsTest {
           + "0000002a";
 
   @Test
-  @DisplayName(
-      "A vote file with a single election is byte-for-byte identical to the file that preview"
-          + " release 1 wrote")
+  @DisplayName("A vote file with a single group is byte-for-byte identical to the file that preview release 1 wrote")
   void oneElection() throws Exception {
     CachedFile file = newFile("orders");
     ConfigurationMember member = new ConfigurationMember("a", "h:1", 1, true, 42);
@@ -147,9 +143,7 @@ final class VoteSlotsTest {
   }
 
   @Test
-  @DisplayName(
-      "A vote file with several elections has format version 2, so that older releases recognize it"
-          + " as newer")
+  @DisplayName("A vote file with several groups has format version 2, so that older releases recognize the file as too new")
   void olderReleases() throws Exception {
     CachedFile file = newFile("g0");
     VoteSlots slots = new VoteSlots(PATH, file);
@@ -163,8 +157,7 @@ final class VoteSlotsTest {
   }
 
   @Test
-  @DisplayName(
-      "The first record of each group survives damage to either of the vote file's two slots")
+  @DisplayName("Each group's first record survives damage to either of the vote file's two slots")
   void damage() throws Exception {
     CachedFile file = newFile("g0");
     VoteSlots slots = new VoteSlots(PATH, file);

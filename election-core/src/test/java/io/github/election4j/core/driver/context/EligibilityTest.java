@@ -24,9 +24,7 @@ class EligibilityTest {
 
   @ParameterizedTest(name = "the builder says {0}")
   @ValueSource(booleans = {true, false})
-  @DisplayName(
-      "Eligibility that is set before the start overrides the builder's value, and reaches the"
-          + " state machine in the Started input")
+  @DisplayName("If a member's eligibility is set before startup, the state machine starts with that value instead of the builder's value")
   void callBeforeTheStart(boolean atStart) {
     eligibility.set(Reason.APPLICATION, atStart);
     assertEquals(new Input.Started(!atStart), eligibility.start(atStart));
@@ -34,7 +32,7 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("A member becomes eligible again only when no reason for ineligibility remains")
+  @DisplayName("A member becomes eligible to lead again only after every reason for its ineligibility has been cleared")
   void needsNoReason() {
     eligibility.start(false);
     eligibility.set(Reason.TASK_HANGS, true);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("SerialExecutor, which runs the steps of an election one at a time")
+@DisplayName("SerialExecutor, which runs a member's state machine steps one at a time")
 class SerialExecutorTest {
 
   private final Scheduler scheduler = SystemPlatform.INSTANCE.newScheduler();
@@ -41,9 +41,7 @@ class SerialExecutorTest {
   }
 
   @Test
-  @DisplayName(
-      "SerialExecutor runs a step that is submitted from within another step after the outer step"
-          + " has finished")
+  @DisplayName("If a step submits another step, SerialExecutor runs the new step after the current step has finished")
   void fromWithin() {
     executor.execute(
         () -> {
@@ -64,9 +62,7 @@ class SerialExecutorTest {
   }
 
   @Test
-  @DisplayName(
-      "While a step is blocked, SerialExecutor queues further steps without blocking their"
-          + " submitters, and runs them afterwards")
+  @DisplayName("While a step is blocked, SerialExecutor queues further steps without blocking their submitters, and runs those steps later")
   void nobodyWaits() {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch end = new CountDownLatch(1);

@@ -140,9 +140,7 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName(
-      "The state machine receives the latest heartbeat confirmations of all peers in one"
-          + " input, and only once")
+  @DisplayName("The latest heartbeat confirmations from all peers reach the state machine once, combined into a single input")
   void acks() {
     repeatTo("b", "c");
     assertFalse(beats.hasNewAcks());
@@ -156,7 +154,7 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName("The confirmation of a repeated heartbeat does not renew a lease that has expired")
+  @DisplayName("A follower's confirmation of a repeated heartbeat does not renew an expired lease")
   void overLease() {
     show(view(new Lease(true, start - 1, start), "a", "b", "c"));
     long before = leaseEnd();
@@ -167,8 +165,7 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName(
-      "A late confirmation from a cancelled series of repeated heartbeats does not renew the lease")
+  @DisplayName("After automatic heartbeats have been cancelled, a late confirmation does not renew the lease")
   void late() {
     show(view(views.current().lease(), "a", "b", "c"));
     repeatTo("b");
@@ -187,9 +184,7 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName(
-      "The heartbeat repeater treats an election as stalled when the election has not run"
-          + " for five lease durations")
+  @DisplayName("HeartbeatRepeater considers a state machine stalled if it has not run for more than five lease durations")
   void stalled() {
     beats.markRunning(start);
 

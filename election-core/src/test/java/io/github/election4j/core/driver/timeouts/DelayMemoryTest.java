@@ -51,9 +51,7 @@ class DelayMemoryTest {
 
   @ParameterizedTest
   @CsvSource({"EXPIRY", "LEADER"})
-  @DisplayName(
-      "A delay that caused the loss of the leadership affects the adaptive timeouts for two"
-          + " minutes")
+  @DisplayName("A delay that caused a loss of leadership affects the adaptive timeouts for two minutes")
   void remembersALoss(Delay.Kind kind) {
     add(kind, 300, 0);
 
@@ -61,9 +59,7 @@ class DelayMemoryTest {
   }
 
   @Test
-  @DisplayName(
-      "If a second delay follows an earlier delay, the shorter of the two affects the adaptive"
-          + " timeouts for five minutes")
+  @DisplayName("When a delay recurs, the shorter of the two delays affects the adaptive timeouts for five minutes")
   void recurs() {
     add(Delay.Kind.TIMER, 100, 0);
     add(Delay.Kind.TIMER, 500, 200);
@@ -107,9 +103,7 @@ class DelayMemoryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  @DisplayName(
-      "DelayMemory retains each of many random delays for at least 29 seconds while storing fewer"
-          + " than 150 entries")
+  @DisplayName("DelayMemory remembers every delay in a long random series for at least 29 seconds, using fewer than 150 entries")
   void staysSmall(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     for (long millis = 0; millis < 900_000; millis += 50) {

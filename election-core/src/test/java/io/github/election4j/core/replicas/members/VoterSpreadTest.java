@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Design, section 8 rule 2. */
-@DisplayName("The distribution of the voters among replicas")
+@DisplayName("The distribution of voters across zones, nodes and subnets")
 class VoterSpreadTest {
 
   private static List<VoterChoice.Candidate> founders(List<String> addresses) {
@@ -90,9 +90,7 @@ class VoterSpreadTest {
   }
 
   @Test
-  @DisplayName(
-      "Two replicas in different zones count as further apart than two replicas in"
-          + " different address ranges of one zone")
+  @DisplayName("Two replicas in different zones are considered further apart than two replicas in different address ranges of one zone")
   void zonesComeFirst() {
     Location one = Location.of("10.0.0.1:7400", 1);
     assertTrue(
