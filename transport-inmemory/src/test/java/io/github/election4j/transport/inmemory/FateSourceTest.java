@@ -45,7 +45,8 @@ class FateSourceTest {
   }
 
   @Test
-  @DisplayName("The simulated message faults of a link do not depend on the traffic of other links")
+  @DisplayName(
+      "The simulated message faults on one link do not depend on the traffic on other links")
   void linksAreIndependent() {
     InMemoryNetwork quiet = new InMemoryNetwork(9);
     InMemoryNetwork busy = new InMemoryNetwork(9);
@@ -60,7 +61,7 @@ class FateSourceTest {
 
   @Test
   @DisplayName(
-      "The simulated faults of later messages do not depend on the link quality that applied to"
+      "The simulated faults for later messages do not depend on the link quality that applied to"
           + " earlier messages")
   void qualityDoesNotShiftLaterDraws() {
     FateSource alwaysBad = new FateSource(5, THERE);
@@ -83,7 +84,7 @@ class FateSourceTest {
   }
 
   @Test
-  @DisplayName("Simulated message delays stay within the bounds of the link quality")
+  @DisplayName("Simulated message delays stay within the bounds that the LinkQuality specifies")
   void delays() {
     for (List<Long> copies :
         fates(new FateSource(5, THERE), BAD.withReordering(0, Duration.ZERO))) {

@@ -28,7 +28,7 @@ class HeldVotesTest extends VoteStoreContract {
 
   @Test
   @DisplayName(
-      "An in-memory cluster keeps a member's vote record when the member is stopped and started")
+      "An in-memory cluster keeps a member's vote record when the member is stopped and restarted")
   void isHeld() throws Exception {
     try (VoteStore before = open()) {
       before.save(record(3, "b"));
@@ -40,8 +40,8 @@ class HeldVotesTest extends VoteStoreContract {
 
   @Test
   @DisplayName(
-      "An in-memory vote store cannot be opened twice at the same time, even if an earlier"
-          + " instance is closed a second time")
+      "An in-memory vote store cannot be opened while it is in use, even after a stale handle to"
+          + " the store is closed again")
   void isExclusive() throws Exception {
     VoteStore before = open();
     IOException refused = assertThrows(IOException.class, this::open);

@@ -62,8 +62,8 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "A call on the in-memory network fails without waiting for its timeout if the handler"
-          + " throws, even an Error")
+      "A call on the in-memory network fails without waiting for the timeout if the handler throws"
+          + " an exception or an Error")
   void handlerFails() throws Exception {
     Member broken = Member.of("broken", "broken");
     Transport transport = network.transport().open(new TransportContext("group", broken, 1));
@@ -78,7 +78,9 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("Cutting an in-memory link separates only its two members, until the link is healed")
+  @DisplayName(
+      "Cutting an in-memory link separates the link's two members until the link is healed, and"
+          + " does not affect other members")
   void cutBothDirections() throws Exception {
     network.cut("a", "b");
     assertTrue(a.misses(b));
@@ -95,7 +97,8 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "A one-way cut in the in-memory network loses both requests and replies in that direction")
+      "A one-way cut in the in-memory network drops both requests and replies that travel in the"
+          + " cut direction")
   void cutOneDirection() throws Exception {
     network.cutOneWay("a", "b");
     assertTrue(a.misses(b));
@@ -127,7 +130,7 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "Healing one in-memory link of an isolated member does not heal the member's other links")
+      "Healing one of an isolated member's in-memory links does not heal the member's other links")
   void healOneLinkOfAnIsolatedMember() throws Exception {
     network.isolate("a");
     network.heal("a", "b");
@@ -140,7 +143,7 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("Cutting an in-memory link loses the messages that are in flight")
+  @DisplayName("Cutting an in-memory link drops the messages that are in flight")
   void cutLosesWhatIsUnderWay() throws Exception {
     network.quality("a", "b", LinkQuality.PERFECT.withDelay(FOR_EVER, Duration.ZERO));
     FutureTask<Reply> underWay = a.callAsync(b, 1, Node.LONG);
@@ -171,8 +174,8 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "Message loss in one direction of an in-memory link affects only the requests and replies in"
-          + " that direction")
+      "Message loss that is set for one direction of an in-memory link does not affect the"
+          + " opposite direction")
   void loss() throws Exception {
     network.quality("a", "b", LinkQuality.PERFECT.withLoss(1));
     assertTrue(a.misses(b));
@@ -184,7 +187,8 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "Setting a quality for the whole in-memory network resets the qualities of individual links")
+      "Setting a LinkQuality for the whole in-memory network resets the settings of individual"
+          + " links")
   void qualityForAll() throws Exception {
     network.quality("a", "b", LinkQuality.PERFECT.withLoss(1));
     network.quality(LinkQuality.PERFECT);
@@ -218,7 +222,7 @@ class InMemoryNetworkTest {
   }
 
   @Test
-  @DisplayName("With the same seed, the in-memory network loses the same messages of a link")
+  @DisplayName("With the same seed, the in-memory network drops the same messages on a link")
   void seedDecidesWhichMessagesAreLost() throws Exception {
     List<Long> first = roundsThatArrive(42);
     assertEquals(first, roundsThatArrive(42));
@@ -236,7 +240,7 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "The in-memory network notifies a member that its peer was killed only if"
+      "The in-memory network does not notify a member that a peer was killed unless"
           + " reportEvidence(true) was called")
   void evidence() throws Exception {
     a.reaches(b);
@@ -266,8 +270,8 @@ class InMemoryNetworkTest {
 
   @Test
   @DisplayName(
-      "InMemoryNetwork.kill() closes the transport at the given address and fails its calls, and"
-          + " ignores an unused address")
+      "InMemoryNetwork.kill() closes the transport at the given address, fails that transport's"
+          + " calls, and ignores an unused address")
   void kill() throws Exception {
     FutureTask<Reply> call = callThatWaits();
     network.kill("a");

@@ -66,7 +66,8 @@ class InMemoryTransportProviderTest {
   }
 
   @Test
-  @DisplayName("The 'inmemory' transport connects all members in the JVM that select it by name")
+  @DisplayName(
+      "The 'inmemory' transport connects all members in a JVM that select this transport by name")
   void connectsTheJvm() throws Exception {
     Member answerer = Member.of("answerer", "provider-test-answerer");
     Member caller = Member.of("caller", "provider-test-caller");
@@ -79,8 +80,8 @@ class InMemoryTransportProviderTest {
 
   @Test
   @DisplayName(
-      "The 'inmemory' transport accepts any address that is not empty, not too long and free of"
-          + " white space")
+      "The 'inmemory' transport accepts any non-empty address that is within the length limit and"
+          + " has no white space")
   void addresses() {
     TransportProvider provider = new InMemoryTransportProvider();
     assertEquals(Optional.empty(), provider.addressFault("a"));

@@ -87,8 +87,8 @@ class ManualClockTest {
 
   @Test
   @DisplayName(
-      "If the manual clock jumps over several scheduled times, the job runs only for the latest"
-          + " of them")
+      "If the manual clock jumps over several scheduled times, the job runs once, for the latest"
+          + " scheduled time")
   void jumps() throws Exception {
     election.grant().schedule("report", NIGHTLY, this::record);
     pass(Duration.ofDays(3));
@@ -139,8 +139,8 @@ class ManualClockTest {
 
   @Test
   @DisplayName(
-      "A manually triggered run does not cancel the retry of an unfinished run that is waiting"
-          + " for the job's initial delay")
+      "A manually triggered run does not cancel a pending retry that is waiting for the job's"
+          + " initial delay to elapse")
   void runByHandBesideOpenTick() throws Exception {
     Schedule relative = Schedule.of(after -> after.plusDays(1), ZoneOffset.UTC);
     Registration first =
@@ -265,7 +265,8 @@ class ManualClockTest {
   }
 
   @Test
-  @DisplayName("A job's next scheduled time is never earlier than the end of its initial delay")
+  @DisplayName(
+      "A job's next scheduled time is never earlier than the end of the job's initial delay")
   void initialDelay() throws Exception {
     Duration minute = Duration.ofMinutes(1);
     election.grant().schedule("rate", Schedule.every(minute).withInitialDelay(HOUR), this::record);
@@ -291,8 +292,8 @@ class ManualClockTest {
 
   @Test
   @DisplayName(
-      "ManualElection.advance() throws if the duration is negative or if the election uses the"
-          + " real clock")
+      "ManualElection.advance() throws if the duration is negative or if the ManualElection uses"
+          + " the real clock")
   void refuses() {
     assertThrows(IllegalArgumentException.class, () -> election.advance(HOUR.negated()));
     try (ManualElection real = new ManualElection("b")) {

@@ -55,8 +55,7 @@ class ManualElectionTest {
 
   @Test
   @DisplayName(
-      "The tasks of a ManualElection have terminated by the time lose(), handOver() or close()"
-          + " returns")
+      "A ManualElection's tasks have terminated by the time lose(), handOver() or close() returns")
   void endsTasks() {
     election.whileLeader(this::work);
     election.grant().lose();
@@ -74,7 +73,7 @@ class ManualElectionTest {
 
   @Test
   @DisplayName(
-      "A ManualElection delivers events in order, even if a listener causes the next event")
+      "A ManualElection delivers events in order, even if a listener triggers the next event")
   void events() {
     List<ElectionEvent> seen = new CopyOnWriteArrayList<>();
     election.addListener(
@@ -124,8 +123,8 @@ class ManualElectionTest {
 
   @Test
   @DisplayName(
-      "ManualElection.runIfLeader() runs its task only on the leader, and does not leave the"
-          + " calling thread interrupted")
+      "ManualElection.runIfLeader() runs the task only if the member is the leader, and does not"
+          + " leave the caller interrupted")
   @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
   void runIfLeader() throws Exception {
     assertFalse(election.runIfLeader(this::work));
@@ -153,8 +152,8 @@ class ManualElectionTest {
 
   @Test
   @DisplayName(
-      "After a task fails, a ManualElection either retries it at the next grant() or resigns,"
-          + " according to the OnFailure policy")
+      "After a task fails, a ManualElection retries the task at the next grant() or resigns,"
+          + " depending on the OnFailure policy")
   void policies() {
     election.whileLeader(ManualElectionTest::fail);
     election.whileLeader(ManualElectionTest::fail, OnFailure.retry());
@@ -173,7 +172,8 @@ class ManualElectionTest {
 
   @Test
   @DisplayName(
-      "A ManualElection restarts a task only after the task's run of an earlier term has ended")
+      "A ManualElection does not restart a task until the task's run from an earlier term has"
+          + " ended")
   void oneRunAtATime() {
     election.whileLeader(
         leadership -> {
@@ -189,8 +189,8 @@ class ManualElectionTest {
 
   @Test
   @DisplayName(
-      "A ManualElection accepts a membership change only while it leads, and rejects an invalid"
-          + " member list")
+      "A ManualElection rejects a membership change if the member is not the leader or if the"
+          + " member list is invalid")
   void members() {
     List<Member> both = List.of(Member.of("a", "a"), Member.of("b", "b"));
     assertThrows(NotLeaderException.class, () -> election.updateMembers(both, Duration.ZERO));

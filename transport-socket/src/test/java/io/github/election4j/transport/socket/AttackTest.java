@@ -63,7 +63,7 @@ class AttackTest {
   @Test
   @DisplayName(
       "Unauthenticated clients that hold many connections cannot lock out a member, and an"
-          + " operator can connect after they leave")
+          + " operator can connect after the clients leave")
   void idleConnectionsDoNotKeepMembersOut() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
     Node b = serve("b", Patient.OPTIONS);
@@ -84,8 +84,8 @@ class AttackTest {
 
   @Test
   @DisplayName(
-      "Connections that falsely claim a member's id neither lock that member out nor cause it to"
-          + " be suspected of having failed")
+      "Connections that falsely claim a member's id neither lock out the real member nor make that"
+          + " member appear to have failed")
   void falseClaimsDoNotEvictTheConnectionInUse() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
     Node b = serve("b", Patient.OPTIONS);
@@ -116,7 +116,7 @@ class AttackTest {
 
   @Test
   @DisplayName(
-      "A member reveals its incarnation number in the handshake only if the caller claims to be a"
+      "A member omits its incarnation number from the handshake unless the caller claims to be a"
           + " known peer")
   void helloHidesIncarnationFromStrangers() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
@@ -130,8 +130,8 @@ class AttackTest {
 
   @Test
   @DisplayName(
-      "A connection that does not complete a frame in time is closed, and the memory for the"
-          + " partial frame is released")
+      "A connection that does not finish sending a frame in time is closed, and the partial"
+          + " frame's memory is released")
   void partialFramesAreBoundedInTimeAndSize() throws Exception {
     Node a = serve("a", Patient.OPTIONS.with(Limit.FRAME_TIME, 100));
     RawConnection slow = greet(a, GHOST);
@@ -157,7 +157,7 @@ class AttackTest {
 
   @Test
   @DisplayName(
-      "The idle connection of an unauthenticated client is closed, unless one of its requests is"
+      "An unauthenticated client's idle connection is closed, unless a request from that client is"
           + " still being processed")
   void idleOperatorIsDisconnected() throws Exception {
     Node a = serve("a", Patient.OPTIONS.with(Limit.IDLE_TIME, 100));
@@ -177,8 +177,8 @@ class AttackTest {
 
   @Test
   @DisplayName(
-      "A member limits the size of an operator's requests and the number of its concurrent"
-          + " requests")
+      "A member limits the size of an operator's requests, and how many requests the operator can"
+          + " have in flight")
   void operatorRequestsAreBounded() throws Exception {
     Node a = serve("a", Patient.OPTIONS);
     RawConnection large = greet(a, OPERATOR);
@@ -198,8 +198,8 @@ class AttackTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "Unknown clients that do not read their replies are disconnected at the memory limits, and"
-          + " members are still served")
+      "Unknown clients that do not read their replies are disconnected when they reach a memory"
+          + " limit, and members are still served")
   void unreadRepliesAreBounded() throws Exception {
     TransportOptions few =
         Patient.OPTIONS.with(Limit.BYTES_OF_CONNECTION, 64 << 10).with(Limit.BYTES, 256 << 10);

@@ -124,8 +124,8 @@ class BeatTest {
 
   @Test
   @DisplayName(
-      "The transport stops resending a periodic request, and notifies the sender, when the"
-          + " receiver cancels it")
+      "When the receiver cancels a periodic request, the transport stops resending the request and"
+          + " notifies the sender")
   void stopsWhenTheServerEndsIt() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
@@ -143,7 +143,7 @@ class BeatTest {
   @Test
   @DisplayName(
       "A periodically resent request no longer reaches the handler after the sender has cancelled"
-          + " it")
+          + " the request")
   void stopsWhenTheClientEndsIt() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
@@ -192,8 +192,8 @@ class BeatTest {
 
   @Test
   @DisplayName(
-      "The periodic requests of different elections between the same two processes are resent"
-          + " together in one frame")
+      "Periodic requests from different groups between the same two processes are resent together"
+          + " in one frame")
   void groupsShareBeats() throws Exception {
     try (Node other = Node.serve(client.provider, "other", client.member, 1)) {
       Transport otherServing = serverProcess.open(new TransportContext("other", server, 1));

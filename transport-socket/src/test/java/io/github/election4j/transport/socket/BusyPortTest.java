@@ -198,8 +198,8 @@ class BusyPortTest {
 
   @Test
   @DisplayName(
-      "An overloaded port processes all frames received on a connection before it handles the"
-          + " closing of that connection")
+      "An overloaded port processes all frames received on a connection before handling the"
+          + " connection's closure")
   void closeDoesNotOvertakeFrames() throws Exception {
     try (RawConnection leader = leader()) {
       leader.send(slowRequests().toArray(Frame[]::new)).endOutput();

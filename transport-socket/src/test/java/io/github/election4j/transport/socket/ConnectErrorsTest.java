@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The error message of a refused connection")
+@DisplayName("The error message for a refused connection")
 class ConnectErrorsTest {
 
   /** The exit status of who has learnt it, and not that of one which failed before. */

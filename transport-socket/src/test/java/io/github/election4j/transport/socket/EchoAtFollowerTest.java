@@ -99,8 +99,8 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName(
-      "In a batch of resent heartbeats, a follower's transport delivers and acknowledges only"
-          + " those with a reply still in force")
+      "In a batch of resent heartbeats, a follower's transport skips heartbeats that are unknown"
+          + " or whose reply was withdrawn")
   void confirmsNamedOnly() throws Exception {
     greet();
     repeat(1);
@@ -114,8 +114,8 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName(
-      "A follower's transport does not acknowledge a resent heartbeat if the handler withdraws"
-          + " its reply while processing it")
+      "A follower's transport does not acknowledge a resent heartbeat if the handler withdraws its"
+          + " reply while handling the heartbeat")
   void doesNotConfirmAReplyThatEndsDuringTheBeat() throws Exception {
     greet();
     AtomicReference<Runnable> end = new AtomicReference<>();
@@ -126,7 +126,7 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName(
-      "A follower's transport does not acknowledge resent heartbeats of a stream that a second"
+      "A follower's transport does not acknowledge resent heartbeats on a stream that a second"
           + " handshake has replaced")
   void doesNotConfirmAReplacedStream() throws Exception {
     greet();
@@ -142,8 +142,8 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName(
-      "After a late reply on a closed stream, a follower's transport does not attribute another"
-          + " stream's heartbeats to that stream")
+      "A late reply on a closed stream does not make a follower's transport route another stream's"
+          + " heartbeats to the closed stream")
   void beatsOfOthersDoNotReachAClosedStream() throws Exception {
     greet();
     RequestHandler.Answer late = offer(1);
@@ -171,8 +171,8 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName(
-      "A follower's transport sends ordinary replies to a leader running preview 2, and does not"
-          + " acknowledge its BEAT frames")
+      "A follower's transport sends ordinary replies to a leader on preview release 2, and does"
+          + " not acknowledge that leader's BEAT frames")
   void repeatsNothingForAnEarlierRelease() throws Exception {
     assertEquals(Frames.SHARES, leader.send(LEADER.toFrame(Frames.SHARES)).read().correlation());
 

@@ -96,8 +96,8 @@ class EchoAtLeaderTest {
 
   @Test
   @DisplayName(
-      "A leader's transport reports the heartbeats that an ECHO frame acknowledges, and stops"
-          + " resending the others without an error")
+      "A leader's transport reports the heartbeats that an ECHO frame acknowledges, and quietly"
+          + " stops resending unacknowledged ones")
   void countsSetBitsOnly() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver silent = new RepeatingReceiver(INTERVAL);
@@ -153,8 +153,8 @@ class EchoAtLeaderTest {
 
   @Test
   @DisplayName(
-      "A leader's transport does not treat its own BEAT frame as an acknowledgement if the peer"
-          + " sends it back, as preview 2 does")
+      "A leader's transport does not mistake its own BEAT frame for an acknowledgement when an"
+          + " older peer echoes the frame back")
   void beatIsNoEcho() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);
@@ -181,8 +181,8 @@ class EchoAtLeaderTest {
 
   @Test
   @DisplayName(
-      "A leader's transport sends ordinary requests to a follower running preview 2, and fails a"
-          + " call answered by a REPEATED frame")
+      "A leader's transport sends ordinary requests to a follower on preview release 2, and fails"
+          + " the call if a REPEATED frame arrives")
   void repeatsNothingForAnEarlierRelease() throws Exception {
     connect(hello -> hello);
     RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
-@DisplayName("The detection of a peer process that has terminated")
+@DisplayName("Detecting that a peer's process has terminated")
 class EvidenceTest {
 
   private static final Hello B = new Hello(Node.GROUP, "b", 1);
@@ -75,7 +75,7 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The transport reports a known peer as suspected when the peer's incoming connection"
+      "The transport reports that a known peer may have failed when the peer's incoming connection"
           + " closes, even if no call was made")
   void lostInboundConnectionIsEvidence() throws Exception {
     try (Node a = Node.serve("a")) {
@@ -89,8 +89,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The transport stops suspecting a peer when the peer is reachable again, even if no call is"
-          + " made")
+      "The transport withdraws its report that a peer may have failed once the peer is reachable"
+          + " again, even if no call is made")
   void reachablePeerIsAcquitted() throws Exception {
     Member b = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
@@ -106,8 +106,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The transport does not suspect a peer whose incoming connection closes while the outgoing"
-          + " connection is still open")
+      "The transport does not report a peer failure if the incoming connection closes while the"
+          + " outgoing connection is still open")
   void losingOneDirectionIsNoEvidence() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -125,8 +125,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The transport suspects a peer that refuses connections only after the peer's incoming"
-          + " connection has also closed")
+      "If a peer refuses connections, the transport does not report a failure until the peer's"
+          + " incoming connection has also closed")
   void refusalCountsOnlyWithoutInboundConnection() throws Exception {
     try (Node a = Node.serve("a")) {
       Member refusing = Member.of("b", FreePorts.nextAddress());
@@ -147,8 +147,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The transport does not suspect a peer whose only connection closes, as long as"
-          + " reconnecting succeeds")
+      "The transport does not report a peer failure when the only connection to the peer closes,"
+          + " as long as reconnecting succeeds")
   void successfulReconnectIsNoEvidence() throws Exception {
     // Fast retries follow the loss of a connection that has outlived the longest pause. They would
     // delay the evidence, so no stall may reach that pause.
@@ -172,8 +172,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The transport suspects a peer whose newest connection closes, even if an older, unused"
-          + " connection still appears open")
+      "The transport reports a possible failure when a peer's newest connection closes, even if an"
+          + " older, unused one still appears open")
   void replacedConnectionDoesNotHideALoss() throws Exception {
     Member refusing = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
@@ -194,7 +194,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The transport does not suspect a peer when one of the peer's two active connections closes")
+      "The transport does not report a peer failure when one of the peer's two active connections"
+          + " closes")
   void losingOneOfTwoUsedConnectionsIsNoEvidence() throws Exception {
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
@@ -219,8 +220,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "A transport that starts serving late discards the connections that a peer abandoned"
-          + " meanwhile, and serves the live connection")
+      "A transport that starts serving late discards connections that a peer has already"
+          + " abandoned, and serves the live connection")
   void connectionsAbandonedDuringAPauseAreNoEvidence() throws Exception {
     try (Node stopped = Node.openOnly(Member.of("a", FreePorts.nextAddress()))) {
       for (int i = 0; i < 20; i++) {
@@ -247,8 +248,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The transport reports a peer's restart if a newer process answers at its address, but not"
-          + " if an incoming caller claims one")
+      "The transport reports a restart if a newer process answers at a peer's address, but not if"
+          + " a caller just claims to be newer")
   void newIncarnationCountsOnlyWhereDialled() throws Exception {
     Member b = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
@@ -272,8 +273,8 @@ class EvidenceTest {
 
   @Test
   @DisplayName(
-      "The transport never reports callers other than its peers as suspected, and reports nobody"
-          + " after it is closed")
+      "The transport never reports the failure of a caller that is not a peer, and does not report"
+          + " failures after being closed")
   void noEvidenceAboutNonPeersOrAfterClose() throws Exception {
     Node a = Node.serve("a");
     try (Node b = Node.serve("b")) {

@@ -25,7 +25,7 @@ class ForeignPeerTest {
   @Test
   @DisplayName(
       "A call that reaches the wrong member throws a ForeignPeerException, which indicates whether"
-          + " that member is in another group")
+          + " the groups differ as well")
   void distinguishesOtherMemberFromOtherGroup() throws Exception {
     Member other = Member.of("c", FreePorts.nextAddress());
     try (Node a = Node.serve("a");

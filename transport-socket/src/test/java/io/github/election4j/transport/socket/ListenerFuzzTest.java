@@ -60,8 +60,8 @@ class ListenerFuzzTest {
 
   @Test
   @DisplayName(
-      "A member survives random bytes on its port, and does not leak sockets, threads or memory"
-          + " after the senders disconnect")
+      "A member survives random bytes sent to its port, and does not leak sockets, threads or"
+          + " memory after the senders disconnect")
   void survivesArbitraryBytes(TestReporter reporter) throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {

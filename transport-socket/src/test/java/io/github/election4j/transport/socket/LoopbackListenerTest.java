@@ -50,8 +50,8 @@ class LoopbackListenerTest {
 
   @Test
   @DisplayName(
-      "A member that listens on loopback warns once, with both addresses, if a peer is on another"
-          + " machine")
+      "A member that listens on loopback logs one warning, which includes both addresses, if a"
+          + " peer is on another machine")
   void warnsOnceOfARemotePeer() throws Exception {
     try (Node node = serve(TransportOptions.DEFAULTS, 7401)) {
       Member far = Member.of("b", FAR + ":7400");

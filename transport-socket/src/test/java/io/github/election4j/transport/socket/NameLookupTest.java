@@ -64,8 +64,8 @@ class NameLookupTest {
 
   @Test
   @DisplayName(
-      "A name lookup that hangs is not started again, and its result is used by the latest"
-          + " connection attempt")
+      "A name lookup that hangs is not started again, and the latest connection attempt uses the"
+          + " lookup's eventual result")
   void unansweredLookupIsNotRepeated() throws Exception {
 
     Timeouts impatient =

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("One-off requests of an operator to a member")
+@DisplayName("One-off requests from an operator to a member")
 class OperatorCallTest {
 
   @Test
@@ -146,8 +146,8 @@ class OperatorCallTest {
   @Test
   @Tag("real-time")
   @DisplayName(
-      "If SocketTransport.awaitReachable() times out, the cause of the exception is the last"
-          + " connection failure")
+      "If SocketTransport.awaitReachable() times out, the exception's cause is the last connection"
+          + " failure")
   void reportsTheLastFailureOfAnUnreachablePort() {
     TimeoutException late =
         assertThrows(

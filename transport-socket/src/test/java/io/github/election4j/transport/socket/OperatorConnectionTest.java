@@ -137,8 +137,8 @@ class OperatorConnectionTest {
 
   @Test
   @DisplayName(
-      "An OperatorConnection connects separately for each request to a member of an older release"
-          + " that cannot share a connection")
+      "An OperatorConnection opens a new connection for each request if the member runs an older"
+          + " release without connection sharing")
   void fallsBack() throws Exception {
     Reply done = new OrderReply(Outcome.DONE, "done", Optional.empty());
     try (ExecutorService threads = Executors.newCachedThreadPool();

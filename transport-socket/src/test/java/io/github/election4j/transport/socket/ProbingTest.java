@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@DisplayName("Reconnection of many elections to an unreachable process")
+@DisplayName("Many groups reconnecting to an unreachable process")
 class ProbingTest {
 
   private static final int GROUPS = 60;
@@ -149,8 +149,8 @@ class ProbingTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName(
-      "Elections that cannot reach the same process together make at most one connection attempt"
-          + " per minimum back-off")
+      "Groups that cannot reach the same process make at most one connection attempt in total per"
+          + " minimum back-off interval")
   void attemptsDoNotMultiply(Obstacle obstacle) throws IOException {
     place(obstacle);
     startHere();
@@ -171,8 +171,8 @@ class ProbingTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName(
-      "When a peer process comes back, all elections reconnect within the maximum back-off, even"
-          + " if it does not contact them")
+      "When a peer process comes back, all groups reconnect within the maximum back-off, even if"
+          + " the peer does not connect first")
   void oneSuccessServesAll(Obstacle obstacle) throws IOException {
     place(obstacle);
     startHere();
@@ -187,8 +187,8 @@ class ProbingTest {
 
   @Test
   @DisplayName(
-      "When a process is reachable again, the next heartbeat of any election reconnects all"
-          + " elections")
+      "When a peer process is reachable again, the next heartbeat from any group makes all groups"
+          + " reconnect")
   void electionWithCallsProbes() throws IOException {
     place(Obstacle.CLOSE);
     startAllThere();
@@ -210,8 +210,7 @@ class ProbingTest {
 
   @Test
   @DisplayName(
-      "If a peer process comes back with only one of its many groups, the election of that group"
-          + " reconnects")
+      "If a peer process comes back running just one of its many groups, that group reconnects")
   void absentGroupsDoNotBlockAnother() throws IOException {
     place(Obstacle.CLOSE);
     startHere();
@@ -231,8 +230,8 @@ class ProbingTest {
 
   @Test
   @DisplayName(
-      "Elections take turns connecting to a process that runs none of their groups, so a group"
-          + " that starts there later is found")
+      "Groups take turns retrying a peer process that runs none of them, so any group that the"
+          + " peer starts later is discovered")
   void rejectedGroupsTakeTurns() throws IOException {
     startThere(GROUPS);
     startHere();
@@ -251,8 +250,8 @@ class ProbingTest {
   /** Design, section 6 rule 7, Proof of death. */
   @Test
   @DisplayName(
-      "Every election suspects a peer whose port closes connections, and considers it dead once"
-          + " the port refuses connections")
+      "Every group is notified of a possible failure when a peer closes connections, and of a dead"
+          + " peer once connections are refused")
   void eachElectionGetsEvidenceAndProof() throws IOException {
     network.failConnects(PORT_OF_A, new NoRouteToHostException());
     startAllThere(A);

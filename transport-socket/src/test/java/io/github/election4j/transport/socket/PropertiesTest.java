@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The configuration properties of the socket transport")
+@DisplayName("The socket transport's configuration properties")
 class PropertiesTest {
 
   @TempDir private Path folder;
@@ -48,13 +48,14 @@ class PropertiesTest {
 
   @Test
   @DisplayName(
-      "The configuration of the socket transport is unchanged if none of its properties is set")
+      "The socket transport's configuration is unchanged if none of the transport's properties is"
+          + " set")
   void none() {
     assertSame(plain, with(Map.of("id", "a")));
   }
 
   @Test
-  @DisplayName("The properties of the socket transport set the bind address and enable TLS")
+  @DisplayName("The socket transport's properties can set the bind address and enable TLS")
   void bindAndTls() throws Exception {
     TestAuthority authority = TestAuthority.named("ours");
     String trusted = TestAuthority.trust(folder.resolve("ca.pem"), authority).toString();
@@ -73,8 +74,8 @@ class PropertiesTest {
 
   @Test
   @DisplayName(
-      "Invalid properties of the socket transport are reported together, and the report never"
-          + " contains a password")
+      "Invalid socket transport properties are reported together, and the report never contains a"
+          + " password")
   void refused() {
     with(Map.of("bind", "7400", "tls-ca", "ca.pem"));
     with(Map.of("tls-cert", "a.p12", "tls-password", "hunter2"));

@@ -41,8 +41,8 @@ class ReconnectTest {
 
   @Test
   @DisplayName(
-      "During the back-off after a failed connection, calls to the peer fail immediately without"
-          + " a new connection attempt")
+      "During the back-off after a failed connection attempt, calls to the peer fail immediately"
+          + " without another attempt")
   void callsFailFastDuringBackoff() throws Exception {
     try (Node a = serveWithPause(FOR_EVER)) {
       Member b = Member.of("b", FreePorts.nextAddress());
@@ -86,7 +86,7 @@ class ReconnectTest {
   @Test
   @DisplayName(
       "The transport disconnects from a peer that is removed from the peer list, and does not"
-          + " report it as suspected")
+          + " report the peer as failed")
   void removedPeerIsClosedWithoutEvidence() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -102,7 +102,7 @@ class ReconnectTest {
 
   @Test
   @DisplayName(
-      "Until peersChanged() is called, a transport keeps connections only to the eight most"
+      "Until peersChanged() is called, a transport keeps at most eight connections, to the most"
           + " recently called peers")
   void fewConnectionsStayUntilPeersAreNamed() throws Exception {
     List<Node> peers = new ArrayList<>();
@@ -123,8 +123,8 @@ class ReconnectTest {
 
   @Test
   @DisplayName(
-      "Reaching a process that does not run the caller's group is counted as an error only if it"
-          + " persists beyond startup")
+      "Connecting to a process that does not run the caller's group is not counted as an error"
+          + " unless the problem outlasts startup")
   void absentGroupIsCountedOnlyAfterStartup() throws Exception {
     try (Node a = serveWithPause(Duration.ofMillis(1));
         Node other =
@@ -138,8 +138,7 @@ class ReconnectTest {
 
   @Test
   @DisplayName(
-      "The transport reconnects if calls on a connection stay unanswered and nothing else arrives"
-          + " on it")
+      "The transport reconnects if calls go unanswered and no other data arrives on the connection")
   void silentConnectionIsReplaced() throws Exception {
     Timeouts usual = Patient.TIMEOUTS;
     Timeouts impatient =
@@ -185,7 +184,9 @@ class ReconnectTest {
   }
 
   @Test
-  @DisplayName("Interrupting one call affects neither the connection nor the other calls on it")
+  @DisplayName(
+      "Interrupting one call does not affect the connection or the other calls that share the"
+          + " connection")
   void interruptedCallLeavesTheConnectionOpen() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {

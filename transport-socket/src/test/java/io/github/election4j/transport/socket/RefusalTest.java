@@ -41,8 +41,8 @@ class RefusalTest {
 
   @Test
   @DisplayName(
-      "A peer is reported as dead if a connection is refused at the address where it was last"
-          + " reached, even through a host name")
+      "A peer is reported as dead if a connection to its last working address is refused, even if"
+          + " that address is a host name")
   void countsWhereTheIncarnationWasMet() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -60,7 +60,7 @@ class RefusalTest {
   @Test
   @DisplayName(
       "A refused connection does not mark a peer as dead if the peer's address has changed since"
-          + " it was last reached")
+          + " the last successful connection")
   void doesNotCountAtAnotherAddress() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
@@ -123,7 +123,7 @@ class RefusalTest {
 
   @Test
   @DisplayName(
-      "A member keeps listening after a failed accept, so that its peers' connections are not"
+      "A member keeps listening after a failed accept(), so that its peers' connections are not"
           + " refused")
   void failedAcceptKeepsThePortListening() throws Exception {
     try (Node a = Node.serve("a");

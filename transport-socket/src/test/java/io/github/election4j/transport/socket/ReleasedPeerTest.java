@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
  * Two members of preview 1 have talked so: a hello each, a heartbeat that was granted, and one that
  * was refused. {@code .ci/upgrade} has whole clusters of both versions.
  */
-@DisplayName("Wire compatibility with preview 1")
+@DisplayName("Wire compatibility with preview release 1")
 class ReleasedPeerTest {
 
   private static final List<String> CALLER =
@@ -86,8 +86,8 @@ class ReleasedPeerTest {
 
   @Test
   @DisplayName(
-      "A member replies to a caller running preview 1 with exactly the bytes that preview 1 would"
-          + " send")
+      "A member replies to a caller on preview release 1 with exactly the bytes that this older"
+          + " release would send")
   void answersWithTheReleasedBytes() throws Exception {
     Member self = Member.of("b", FreePorts.nextAddress());
     try (Endpoint member = open(self, 7);
@@ -116,8 +116,8 @@ class ReleasedPeerTest {
 
   @Test
   @DisplayName(
-      "A member sends the same bytes to a preview 1 peer as preview 1 would, except for a"
-          + " connection-sharing flag in the handshake")
+      "A member calling a peer on preview release 1 sends the same bytes as that release, except"
+          + " for a connection-sharing flag")
   void callsWithTheReleasedBytes() throws Exception {
     try (ServerSocket older = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         Endpoint member = open(Member.of("a", FreePorts.nextAddress()), 5)) {

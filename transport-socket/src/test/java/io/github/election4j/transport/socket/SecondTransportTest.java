@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("A second transport at an address of this process")
+@DisplayName("A second transport on an address that this process already uses")
 class SecondTransportTest {
 
   @TempDir private Path folder;
@@ -57,8 +57,8 @@ class SecondTransportTest {
 
   @Test
   @DisplayName(
-      "A second transport at the same address shares the port if its options are equal, even if it"
-          + " was built separately")
+      "A second transport at the same address shares the port if both transports have equal"
+          + " options, even if built separately")
   void shares() throws Exception {
     SocketTransport equal = with(pair, trusted).bind(member.address()).maxHandshakes(64).build();
     try (Node second = Node.serve(equal, "y", member, 1)) {

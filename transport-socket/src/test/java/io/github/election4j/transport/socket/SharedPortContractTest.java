@@ -25,7 +25,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 
 @Tag("thorough")
-@DisplayName("The Transport contract, applied to a port that ten elections share")
+@DisplayName("The Transport contract, applied to a port that ten groups share")
 class SharedPortContractTest extends SocketTransportContractTest {
 
   private static final int NEIGHBOURS = 9;

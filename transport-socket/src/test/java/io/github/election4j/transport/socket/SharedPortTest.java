@@ -82,8 +82,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "Groups at one address share the port and the network thread, and each group receives only"
-          + " its own requests")
+      "Groups at one address share the port and the network thread, and no group receives another"
+          + " group's requests")
   void groupsShareAPortAndItsThread() throws Exception {
     List<Node> here = serve(first);
     List<Node> there = serve(second);
@@ -147,8 +147,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "Groups at one address share a connection even if the remote process rejects the handshake"
-          + " of the first group")
+      "Groups at one address share a connection even if the remote process rejects the first"
+          + " group's handshake")
   void connectionIsSharedAfterTheFirstHelloIsRejected() throws Exception {
     opened.add(Node.serve(Patient.transport(), "group-9", second, 1));
     for (int group = 0; group < GROUPS; group++) {
@@ -212,8 +212,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "Only one of the groups at an address keeps retrying an unreachable process, and the others"
-          + " reconnect when it is back")
+      "One group retries an unreachable process on behalf of all groups at its address, and the"
+          + " others reconnect once a retry succeeds")
   void oneMemberProbesALostProcess() throws Exception {
     List<Node> here = serve(first);
     List<Node> there = serve(second);
@@ -245,8 +245,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "The group that retries an unreachable process for all groups keeps that role when another"
-          + " group's older attempt fails")
+      "The group that retries an unreachable process on behalf of all groups keeps that role when"
+          + " another group's older attempt fails")
   void olderAttemptDoesNotEndProbing() throws Exception {
     List<Node> here = serve(first);
     for (Node node : here) {
@@ -277,8 +277,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "If a peer's process does not run a group, the group retries only after the maximum"
-          + " back-off, or when that peer connects")
+      "If a peer's process does not run a group, that group does not retry until the maximum"
+          + " back-off elapses or the peer connects")
   void absentMemberGetsTheMaximumBackoff() throws Exception {
     SocketTransport patient =
         Patient.builder().reconnectPause(Duration.ofMillis(1), Duration.ofHours(1)).build();
@@ -305,8 +305,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "A peer that closes its stream on a shared connection is reported as suspected without"
-          + " another connection attempt")
+      "When a peer closes its stream on a shared connection, the transport reports a possible"
+          + " failure without first reconnecting")
   void endOfStreamIsEvidenceWithoutARetry() throws Exception {
     SocketTransport patient =
         Patient.builder().reconnectPause(Duration.ofHours(1), Duration.ofHours(1)).build();
@@ -327,8 +327,8 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "Groups at one address share a single connection attempt, even if it has already failed but"
-          + " has not yet reported the failure")
+      "Groups at one address share a single connection attempt, even if the attempt has failed and"
+          + " the failure is not yet reported")
   void unreportedFailedConnectIsShared() throws Exception {
     List<Node> here = serve(first);
     Port port = here.getFirst().transport.port();
@@ -353,7 +353,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName(
-      "A pending handshake on a shared port is refused if the addressed member closes before it"
+      "A pending handshake on a shared port is refused if the target member is closed before it"
           + " starts serving")
   void deferredHelloIsRefusedOnClose() throws Exception {
     opened.add(Node.serve(Patient.transport(), "x", first, 1));

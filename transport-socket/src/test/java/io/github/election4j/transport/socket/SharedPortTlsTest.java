@@ -98,8 +98,8 @@ class SharedPortTlsTest {
 
   @Test
   @DisplayName(
-      "On a shared TLS connection, a peer is not accepted for a group that its certificate does not"
-          + " list")
+      "On a shared TLS connection, a peer is rejected for any group that the peer's certificate"
+          + " does not list")
   void proofDoesNotCarryOverToAnotherGroup() throws Exception {
     List<Node> here = serve(first, GROUPS);
     List<Node> there = serve(second, GROUPS - 1);
@@ -117,8 +117,8 @@ class SharedPortTlsTest {
 
   @Test
   @DisplayName(
-      "With TLS, an operator can use one connection for all groups that both certificates list, but"
-          + " for no other group")
+      "With TLS, an operator can use one connection for all groups that the operator's certificate"
+          + " lists, but for no other group")
   void operatorIsProvedInEachGroup() throws Exception {
     List<Node> there = serve(second, GROUPS);
     Path pair = certificate("a", GROUPS - 1).write(folder.resolve("operator.pem"));
@@ -141,7 +141,7 @@ class SharedPortTlsTest {
   @Test
   @DisplayName(
       "The memory allocated to authenticate a peer for one group does not grow with the number of"
-          + " names in its certificate")
+          + " names in the peer's certificate")
   void proofCostDoesNotGrowWithTheNames() throws Exception {
     long few = bytesOfProof(GROUPS);
     long many = bytesOfProof(1_000);
@@ -167,8 +167,8 @@ class SharedPortTlsTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "A group that was added by renewing the certificates can connect, and all groups then share"
-          + " one connection per direction")
+      "After the certificates are renewed to add a group, the new group connects, and all groups"
+          + " share one connection per direction")
   void groupAddedAfterARenewal() throws Exception {
     Node here = serve(first, 1).getFirst();
     Node there = serve(second, 1).getFirst();
@@ -201,8 +201,8 @@ class SharedPortTlsTest {
   @ValueSource(booleans = {true, false})
   @Tag("thorough")
   @DisplayName(
-      "A new group can connect over TLS after the only certificate that lacked the group, on"
-          + " either side, has been renewed")
+      "If either side's TLS certificate lacks a new group, the group can connect once that"
+          + " certificate is renewed to include it")
   void oneSideIsRenewedLater(boolean caller) throws Exception {
     List<Node> here = serve(first, caller ? 1 : 2);
     List<Node> there = serve(second, caller ? 2 : 1);

@@ -152,7 +152,7 @@ class StrangersTest {
 
   @Test
   @DisplayName(
-      "A handshake with another protocol version is rejected and counted, and the reply states"
+      "A handshake with a different protocol version is rejected and counted, and the reply states"
           + " the expected version")
   void rejectsAnotherVersion() throws Exception {
     Node node = serve();
@@ -212,8 +212,8 @@ class StrangersTest {
   @Test
   @Tag("real-time")
   @DisplayName(
-      "A client that sends its hello frame byte by byte is disconnected at the handshake timeout"
-          + " and counted as rejected")
+      "A client that sends its hello frame too slowly is disconnected when the handshake times"
+          + " out, and is counted as rejected")
   void rejectsASlowHello() throws Exception {
     Node node = serve(Patient.builder().handshakeTimeout(Duration.ofMillis(200)));
     RawConnection slow = keep(RawConnection.connect(node));
@@ -318,8 +318,8 @@ class StrangersTest {
 
   @Test
   @DisplayName(
-      "Repeated violations of a connection limit log one warning per minute, and warnings about"
-          + " rejected hosts are capped")
+      "Repeated violations of a connection limit cause one warning per minute, and the number of"
+          + " warnings about rejected hosts is capped")
   void limitsTheRateOfWarnings() {
     LineLogger logger = new LineLogger(new ArrayList<>());
     Rejections rejections = new Rejections(new Log(logger, Runnable::run), Clock.SYSTEM);

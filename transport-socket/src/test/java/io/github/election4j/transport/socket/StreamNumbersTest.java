@@ -28,8 +28,8 @@ class StreamNumbersTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "An election can join a shared connection after more failed attempts than there are stream"
-          + " numbers")
+      "A group can still join a shared connection after the number of failed attempts exceeds the"
+          + " available stream numbers")
   void numbersAreUsedAgain() throws Exception {
     try (Node caller = Node.serve("a");
         Node called = Node.serve("b");

@@ -76,7 +76,7 @@ class SurvivalTest {
   }
 
   @Test
-  @DisplayName("An Error on one connection closes only that connection")
+  @DisplayName("An Error thrown while handling one connection closes that connection and no other")
   void errorClosesOnlyItsOwnConnection() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {

@@ -83,8 +83,8 @@ class TlsChoicesTest {
 
   @Test
   @DisplayName(
-      "Without a certificate authority, a member accepts only peers whose certificate fingerprints"
-          + " are pinned")
+      "Without a certificate authority, a member rejects any peer whose certificate fingerprint is"
+          + " not pinned")
   void pinsReplaceAnAuthority() throws Exception {
     Issued ofA = certificate("a");
     Issued ofB = certificate("b");
@@ -100,7 +100,7 @@ class TlsChoicesTest {
   }
 
   @Test
-  @DisplayName("A member accepts TLS 1.2 only if allowTls12 is set")
+  @DisplayName("A member rejects TLS 1.2 unless allowTls12 is set")
   void tls12IsUsedOnlyIfAllowed() throws Exception {
     Issued own = certificate("a");
     Issued other = certificate("b");
@@ -129,7 +129,8 @@ class TlsChoicesTest {
 
   @Test
   @DisplayName(
-      "A TLS handshake is aborted at the handshake timeout, even if its bytes keep arriving")
+      "A TLS handshake is aborted when the handshake timeout expires, even if data is still"
+          + " arriving")
   void slowHandshakeHitsItsDeadline() throws Exception {
     Issued own = certificate("a");
     Node node =

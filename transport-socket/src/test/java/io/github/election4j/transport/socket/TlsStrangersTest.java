@@ -131,7 +131,8 @@ class TlsStrangersTest {
 
   @Test
   @DisplayName(
-      "A member that uses TLS rejects a client without a certificate, and is not affected by it")
+      "A member that uses TLS rejects a client without a certificate, and the attempt has no"
+          + " effect on the member")
   void rejectsAMissingCertificate() throws Exception {
     attack(Optional.empty());
     member.expectLine("the peer sent no certificate; expected one");

@@ -109,8 +109,8 @@ class TlsTest {
 
   @Test
   @DisplayName(
-      "Any member can use a wildcard certificate as client or server, and is authenticated only"
-          + " as the id in its handshake")
+      "Any member can use a wildcard certificate as client or server, and is authenticated as just"
+          + " the id that it claims in the handshake")
   void wildcardServesEachMember() throws Exception {
     SocketTls shared = tls("shared", uri("*"));
     TlsMember a = keep(TlsMember.with("a", shared));
@@ -172,8 +172,8 @@ class TlsTest {
 
   @Test
   @DisplayName(
-      "With TLS, an operator's certificate grants the operator role, and the operator rejects a"
-          + " server that is the wrong member")
+      "With TLS, an operator's certificate grants the operator role, and the operator's client"
+          + " rejects a server with the wrong member id")
   void operatorProvesItsRole() throws Exception {
     TlsMember a = serve("a");
     SocketTls operator = tls("operator", CertificateNames.operatorUri(Node.GROUP));
@@ -339,8 +339,8 @@ class TlsTest {
 
   @Test
   @DisplayName(
-      "An expired certificate prevents a member from starting, whereas an operator's expired"
-          + " certificate is rejected by the member")
+      "A member with an expired certificate does not start, and a running member rejects an"
+          + " operator's expired certificate")
   void memberDoesNotStartWithAnExpiredCertificate() throws Exception {
     Validity past = new Validity(-7_200, -3_600);
     SocketTls old = TlsMember.tls(write("a", authority.issue(past, uri("a"))), trusted);
@@ -363,7 +363,8 @@ class TlsTest {
 
   @Test
   @DisplayName(
-      "An operator's certificate for one group gives no access to another group at the same port")
+      "An operator's certificate for one group does not give access to another group on the same"
+          + " port")
   void operatorRoleIsPerGroup() throws Exception {
     TlsMember a = keep(TlsMember.with("a", tls("a", uri("a"), CertificateNames.uri("other", "a"))));
     Node other = Node.serve(a.node.provider, "other", a.member(), 1);
@@ -383,8 +384,7 @@ class TlsTest {
 
   @Test
   @DisplayName(
-      "A member warns before its certificate expires, and publishes the expiry time among its"
-          + " counters")
+      "A member warns before its certificate expires, and publishes the expiry time as a counter")
   void warnsOfExpiryAndExportsIt() throws Exception {
     Validity validity = new Validity(-(5 << 20), 40 * 86_400);
     TestAuthority.Issued issued = authority.issue(validity, uri("a"));

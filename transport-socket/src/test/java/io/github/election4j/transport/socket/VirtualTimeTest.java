@@ -109,8 +109,8 @@ class VirtualTimeTest {
 
   @Test
   @DisplayName(
-      "On a simulated network with partial reads and writes, the transport resends heartbeats"
-          + " identically for the same seed")
+      "On a simulated network with partial reads and writes, runs with the same seed resend"
+          + " heartbeats in exactly the same way")
   void isDeterministic() throws IOException {
     for (long seed = 0; seed < 10; seed++) {
       assertEquals(runThreeGroups(seed), runThreeGroups(seed));
@@ -139,7 +139,7 @@ class VirtualTimeTest {
 
   @Test
   @DisplayName(
-      "On a link that is too slow for all requests, some calls continue to succeed within their"
+      "On a link that is too slow to carry all requests, some calls still succeed within their"
           + " timeout")
   void dropsRequestsThatHaveTimedOut() throws IOException {
     VirtualNetwork network = new VirtualNetwork(1);
@@ -169,8 +169,8 @@ class VirtualTimeTest {
 
   @Test
   @DisplayName(
-      "The transport rejects a hello frame that is incomplete at the handshake timeout, even if"
-          + " its bytes keep arriving")
+      "The transport rejects a hello frame that is still incomplete when the handshake timeout"
+          + " expires, even if data is still arriving")
   void rejectsASlowHello() throws IOException {
     VirtualNetwork network = new VirtualNetwork(1);
     SocketProvider called =
@@ -192,8 +192,8 @@ class VirtualTimeTest {
   /** Design, section 6 rule 7, Proof of death. */
   @Test
   @DisplayName(
-      "If a peer's port closes just after its connections, the transport reports the peer as dead"
-          + " before it reports a suspicion")
+      "If a peer's port closes just after its connections do, the transport reports a dead peer"
+          + " before reporting the lost connection")
   void waitsForThePortToClose() throws IOException {
     VirtualNetwork network = new VirtualNetwork(1);
     Transport dying = serve(SocketProvider.on(network), Node.GROUP, B);

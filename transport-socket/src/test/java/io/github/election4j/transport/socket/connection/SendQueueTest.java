@@ -72,8 +72,8 @@ class SendQueueTest {
 
   @Test
   @DisplayName(
-      "The send queue finishes writing a frame that expires after its first byte was written,"
-          + " even if it spans several chunks")
+      "The send queue finishes writing a partly written frame that has expired, even if the frame"
+          + " spans several chunks")
   void finishesBegunFrame() throws IOException {
     Frame begun = offer(150_000, true);
     offer(2, true);
@@ -87,8 +87,7 @@ class SendQueueTest {
 
   @Test
   @DisplayName(
-      "The send queue releases all of its memory quota when it is cleared while a frame is partly"
-          + " written")
+      "Clearing the send queue releases its entire memory quota, even if a frame is partly written")
   void clearReleasesQuota() throws IOException {
     Frame first = offer(1, false);
     offer(2, false);

@@ -38,7 +38,8 @@ class FrameTest {
   }
 
   @Test
-  @DisplayName("A frame whose length field exceeds the limit is refused before its body is read")
+  @DisplayName(
+      "A frame whose length field exceeds the limit is refused before the frame's body is read")
   void rejectsAnOversizedLength() {
     byte[] length = {0x7F, -1, -1, -1};
     assertThrows(ProtocolException.class, () -> read(length, 1_000));
@@ -47,7 +48,7 @@ class FrameTest {
   }
 
   @Test
-  @DisplayName("A frame with a negative or too small length is refused")
+  @DisplayName("A frame whose length field is negative or too small is refused")
   void rejectsAnUndersizedLength() {
     assertThrows(ProtocolException.class, () -> read(new byte[] {-1, -1, -1, -1}, 1_000));
     assertThrows(ProtocolException.class, () -> read(new byte[] {0, 0, 0, 8}, 1_000));
@@ -63,7 +64,8 @@ class FrameTest {
 
   @Test
   @DisplayName(
-      "The reason in a refusal frame is truncated, and its control characters are replaced")
+      "The reason text in a refusal frame is truncated, and control characters in the text are"
+          + " replaced")
   void reasonIsBoundedAndSanitized() throws Exception {
     Frame frame = read(Frame.refused(1, "\u001b[2J\nx" + "é".repeat(10_000)).toBytes(), 1_024);
     assertTrue(frame.reason().startsWith("?[2J?xé"), frame.reason());

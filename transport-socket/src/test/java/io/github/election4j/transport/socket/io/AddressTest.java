@@ -40,7 +40,7 @@ class AddressTest {
         "[2001:db8::10.0.0.1]:7400",
         "[fe80::1%eth0]:7400"
       })
-  @DisplayName("A valid HOST:PORT address is accepted, and toString() returns it as it was written")
+  @DisplayName("A valid HOST:PORT address is accepted, and toString() returns the original string")
   void acceptsHostAndPort(String text) {
     assertEquals(Optional.empty(), Address.validate(text));
     assertEquals(text, Address.parse(text).toString());
@@ -89,8 +89,8 @@ class AddressTest {
         "..:7400"
       })
   @DisplayName(
-      "An address that other members cannot connect to can be parsed for binding, but is invalid as"
-          + " a member's address")
+      "An address that other members cannot connect to is valid as a bind address, but not as a"
+          + " member's address")
   void unreachableAddressCanOnlyBeBound(String text) {
     String fault = Address.validate(text).orElse("none");
     assertTrue(fault.startsWith("expected "), fault);
@@ -127,8 +127,7 @@ class AddressTest {
   }
 
   @Test
-  @DisplayName(
-      "An address with port 0 can be parsed for binding, but is invalid as a member's address")
+  @DisplayName("An address with port 0 is valid as a bind address, but not as a member's address")
   void portZeroCanOnlyBeBound() {
     assertEquals(0, Address.parse("127.0.0.1:0").port());
     assertFalse(Address.validate("127.0.0.1:0").isEmpty());

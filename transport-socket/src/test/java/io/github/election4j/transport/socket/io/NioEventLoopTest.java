@@ -95,8 +95,8 @@ class NioEventLoopTest {
 
   @Test
   @DisplayName(
-      "The event loop serves a member promptly among many busy low-priority connections, without"
-          + " starving any of them")
+      "The event loop serves a member promptly despite many busy low-priority connections, and"
+          + " does not starve those connections")
   void lowPriorityChannelsStarveNobody() throws Exception {
     loop = new NioEventLoop("loop", Thread.ofPlatform().factory());
     AtomicLong all = new AtomicLong();
@@ -133,7 +133,8 @@ class NioEventLoopTest {
   }
 
   @Test
-  @DisplayName("The event loop serves a member's connection even if its task queue is never empty")
+  @DisplayName(
+      "The event loop serves a member's connection even if the loop's task queue is never empty")
   void tasksDoNotStarveChannels() throws Exception {
     loop = new NioEventLoop("loop", Thread.ofPlatform().factory());
     CountDownLatch done = new CountDownLatch(1);

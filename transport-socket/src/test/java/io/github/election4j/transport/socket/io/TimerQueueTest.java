@@ -66,7 +66,8 @@ class TimerQueueTest {
 
   @Test
   @DisplayName(
-      "A new timer wakes the event loop only if the loop would otherwise sleep past the timer")
+      "A new timer does not wake the event loop unless the loop would otherwise sleep past the"
+          + " timer's due time")
   void onlyAnEarlierTimerNeedsAWakeUp() {
     assertEquals(TimerQueue.FOREVER, timers.nanosUntilWakeUp(START));
     assertTrue(wakes(add(100, 1)));
@@ -78,8 +79,8 @@ class TimerQueueTest {
 
   @Test
   @DisplayName(
-      "Successive timers that are cancelled before they are due, as for heartbeats, do not keep"
-          + " waking the event loop")
+      "A series of timers that are cancelled before they are due, such as heartbeat timeouts, does"
+          + " not keep waking the event loop")
   void cancelledCallTimeoutsNeedNoWakeUp() {
     assertEquals(TimerQueue.FOREVER, timers.nanosUntilWakeUp(START));
     int woken = 0;

@@ -103,8 +103,8 @@ class AdmissionTest {
 
   @Test
   @DisplayName(
-      "The transport limits the total number of connections, and the unauthenticated connections"
-          + " both overall and per host")
+      "The transport limits total connections, total unauthenticated connections, and"
+          + " unauthenticated connections per host")
   void boundsStrangersInTotalAndPerHost() throws Exception {
     Admission admission = few(4, 2, 2, 4);
     Connection first = join(admission, "", false);
@@ -123,7 +123,7 @@ class AdmissionTest {
 
   @Test
   @DisplayName(
-      "If a member has reached its connection limit, its new connection does not evict an active"
+      "A new connection from a member that is at its connection limit does not evict an active"
           + " connection from the same host")
   void doesNotEvictAConnectionInUse() throws Exception {
     Admission admission = few(8, 1, 1, 2);
@@ -134,8 +134,8 @@ class AdmissionTest {
 
   @Test
   @DisplayName(
-      "At the total connection limit, a member's new connection evicts a connection of the member"
-          + " with the most connections")
+      "At the total connection limit, a new member connection evicts a connection from whichever"
+          + " member holds the most connections")
   void evictsFromTheMemberWithTheMost() throws Exception {
     Admission admission = few(4, 1, 1, 4);
     Connection first = join(admission, "b", true);

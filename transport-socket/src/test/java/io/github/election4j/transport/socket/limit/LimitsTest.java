@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The limits of the transport")
+@DisplayName("The transport's limits")
 class LimitsTest {
 
   /** A connection itself takes so much, with its buffers; measured: 3 to 5 KiB, without TLS. */
@@ -45,8 +45,8 @@ class LimitsTest {
 
   @Test
   @DisplayName(
-      "With a heap of 32 MB, the transport's limits allow the largest messages and all members of"
-          + " the largest cluster")
+      "With a 32 MB heap, the transport's limits still allow maximum-size messages and connections"
+          + " from a maximum-size cluster")
   void defaultsFitTheLargestCluster() {
     Limits limits = Limits.forHeap(32 << 20);
     assertTrue(limits.of(Limit.BYTES_OF_CONNECTION) >= 16 * WireLimits.MAX_MESSAGE_BYTES);
@@ -59,7 +59,7 @@ class LimitsTest {
 
   @Test
   @DisplayName(
-      "The threat model document lists every limit of the transport under the name of the limit's"
+      "The threat model document lists every transport limit, using the name of the limit's"
           + " counter")
   void everyLimitIsDocumented() throws Exception {
     String page = Files.readString(Path.of("..", "module-info-docs", "internals/attacks.md"));
@@ -70,8 +70,8 @@ class LimitsTest {
 
   @Test
   @DisplayName(
-      "Each limit of the transport has its own counter, and the counters are always listed in the"
-          + " same order")
+      "Each transport limit has its own counter, and the counters are always listed in the same"
+          + " order")
   void everyLimitHasACounter() {
     Rejections rejections =
         new Rejections(new Log(new LineLogger(new ArrayList<>()), Runnable::run), Clock.SYSTEM);
@@ -90,7 +90,7 @@ class LimitsTest {
 
   @Test
   @DisplayName(
-      "Connections for a group that this process does not run cause a warning only after two"
+      "Connections for a group that this process does not run do not cause a warning for two"
           + " minutes, to allow for a slow start")
   void missingGroup() {
     AtomicLong nanos = new AtomicLong();

@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The quotas of connections")
+@DisplayName("Connection quotas")
 class QuotaTest {
 
   private static final Limits FEW =
@@ -93,8 +93,8 @@ class QuotaTest {
 
   @Test
   @DisplayName(
-      "The buffer of a partial frame counts against the memory quota until the frame is complete"
-          + " or dropped")
+      "A partial frame's buffer counts against the memory quota until the frame is complete or"
+          + " dropped")
   void chargesAndReleasesPartialFrames() throws Exception {
     FrameReader reader = new FrameReader(bytes.newShare(), Clock.SYSTEM);
     reader.setMaxBodyBytes(1 << 20);

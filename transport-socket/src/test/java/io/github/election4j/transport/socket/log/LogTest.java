@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The log of the transport")
+@DisplayName("The transport's log")
 class LogTest {
 
   private final CountDownLatch pipe = new CountDownLatch(1);
@@ -36,8 +36,8 @@ class LogTest {
 
   @Test
   @DisplayName(
-      "While the logger blocks, the transport's log queues lines without blocking, and later"
-          + " reports how many it dropped")
+      "While the logger is blocked, the transport's log queues lines without blocking, and later"
+          + " reports the number of dropped lines")
   void queuesAndCountsWhileTheLoggerBlocks() throws Exception {
     Log log = new Log(new BlockedLogger(), Log.oneThread(platform));
     for (int line = 0; line < 1_000; line++) {
@@ -57,8 +57,8 @@ class LogTest {
 
   @Test
   @DisplayName(
-      "A flush of the transport's log waits for the queued lines, but times out if the logger"
-          + " blocks")
+      "Flushing the transport's log waits until the queued lines are written, but times out if the"
+          + " logger blocks")
   void flushWaitsForQueuedLines() throws Exception {
     Log log = new Log(new BlockedLogger(), Log.oneThread(platform));
     assertTrue(log.flush(Duration.ZERO));

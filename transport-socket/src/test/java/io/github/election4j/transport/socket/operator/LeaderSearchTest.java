@@ -30,7 +30,7 @@ class LeaderSearchTest {
 
   @Test
   @DisplayName(
-      "The search for the leader retries a failed lookup of the replica list, and stops when it"
+      "The search for the leader retries a failed replica list lookup, and stops when the thread"
           + " is interrupted")
   void looksUpAgain() throws Exception {
     try (ServerSocket replica =

@@ -68,14 +68,16 @@ class CertificateNamesTest {
         "a.g.example.org"
       })
   @DisplayName(
-      "A certificate name that is not a member URI of the group identifies no member of that group")
+      "A certificate name that is not a valid member URI for a group does not identify any member"
+          + " of that group")
   void otherNamesProveNothing(String name) throws Exception {
     assertEquals(Set.of(), ids(name));
   }
 
   @Test
   @DisplayName(
-      "A wildcard URI in a certificate identifies every member of one group, but no operator")
+      "A wildcard URI in a certificate matches every member of one group, but does not match an"
+          + " operator")
   void wildcardNamesEveryMemberOfOneGroup() throws Exception {
     assertEquals("election://g/*", CertificateNames.anyMemberUri("g"));
     Proof proof = proof(CertificateNames.URIS, "g", "election://g/*");
@@ -99,7 +101,8 @@ class CertificateNamesTest {
         "election://G/*",
         "*.g.example.org"
       })
-  @DisplayName("A certificate name that only resembles the wildcard URI does not act as a wildcard")
+  @DisplayName(
+      "A certificate name that merely resembles the wildcard URI does not act as a wildcard")
   void nothingElseIsAWildcard(String name) throws Exception {
     CertificateNames names =
         new CertificateNames(Optional.of("{id}.{group}.example.org"), Optional.empty());
@@ -118,7 +121,7 @@ class CertificateNamesTest {
 
   @Test
   @DisplayName(
-      "A certificate identifies members and operators by DNS names if patterns for these names are"
+      "A certificate identifies members and operators by DNS names if DNS name patterns are"
           + " configured")
   void dnsNamesCountByPattern() throws Exception {
     CertificateNames names =

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The links of these chains do not sign each other, because only their dates matter here. */
-@DisplayName("A chain of certificates")
+@DisplayName("Certificate chains")
 class ChainTest {
 
   private static final long DAY = 86_400;
@@ -49,7 +49,7 @@ class ChainTest {
 
   @Test
   @DisplayName(
-      "A certificate chain expires when the first of its certificates expires, and the warning"
+      "A certificate chain expires with its earliest-expiring certificate, and the expiry warning"
           + " identifies that certificate")
   void endsWithItsEarliestCertificate() throws Exception {
     X509Certificate intermediate = endingIn(5).certificate();
@@ -70,7 +70,8 @@ class ChainTest {
 
   @Test
   @DisplayName(
-      "Both sides report a certificate chain with an expired intermediate certificate as expired")
+      "Both client and server report a certificate chain as expired if an intermediate certificate"
+          + " has expired")
   void isCalledExpired() throws Exception {
     Keys keys = keys(endingIn(90), endingIn(-1).certificate(), check);
     Proof proof = new Proof(Set.of("a"), false, "");
@@ -87,8 +88,8 @@ class ChainTest {
 
   @Test
   @DisplayName(
-      "The expiry time of a certificate chain ignores certificates whose validity period the"
-          + " peers do not check")
+      "A certificate chain's expiry time ignores certificates whose validity period is not checked"
+          + " by peers")
   void ignoresUncheckedDates() throws Exception {
     Issued own = endingIn(90);
     X509Certificate expired = endingIn(-1).certificate();

@@ -103,8 +103,8 @@ class KeyPairFileTest {
 
   @Test
   @DisplayName(
-      "A binary certificate, key or key store is rejected as a PEM file, with a message that"
-          + " explains how to fix each case")
+      "A binary certificate, key or key store given in place of a PEM file is rejected with a"
+          + " message that explains the fix")
   void explainsHowToConvertBinaryFiles() throws Exception {
     Path file = folder.resolve("binary");
     Files.write(file, issued.certificate().getEncoded());
@@ -148,7 +148,7 @@ class KeyPairFileTest {
   @ValueSource(strings = {"RSA PRIVATE KEY", "EC PRIVATE KEY", "ENCRYPTED PRIVATE KEY"})
   @DisplayName(
       "A PEM key in an unsupported format is refused, and the message gives the openssl command"
-          + " that converts it")
+          + " that converts the key")
   void explainsHowToConvertOtherKeyForms(String label) throws Exception {
     String header = label.startsWith("RSA") ? "Proc-Type: 4,ENCRYPTED\nDEK-Info: X-Y,00\n\n" : "";
     String key = "-----BEGIN %s-----\n%sAAAA\n-----END %s-----\n".formatted(label, header, label);
@@ -203,7 +203,8 @@ class KeyPairFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"#", "# ", "  ## ", ";", "// ", "//", "\uFEFF# "})
-  @DisplayName("A PEM block is ignored if all its lines or its first line are commented out")
+  @DisplayName(
+      "A PEM block is ignored if the whole block, or just its first line, is commented out")
   void skipsCommentedBlocks(String mark) throws Exception {
     Issued old = authority.issue("election://g/b");
     for (String lines : List.of("(?m)^", "(?m)^(?=-----)", "(?m)^(?=-----BEGIN)")) {
@@ -218,7 +219,8 @@ class KeyPairFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"# ", ";", "// ", "REM ", "-- ", "!", "% ", "> "})
   @DisplayName(
-      "A PEM file is refused if only the body or the last line of a block is commented out")
+      "A PEM file is refused if a block's body or last line is commented out but the block's first"
+          + " line is not")
   void refusesPartlyCommentedBlocks(String mark) throws Exception {
     for (String lines : List.of("(?m)^(?!-----)", "(?m)^(?=-----END)")) {
       assertDamaged("line 1 of", "commented out", issued.certificatePem().replaceAll(lines, mark));
@@ -261,7 +263,8 @@ class KeyPairFileTest {
 
   @Test
   @EnabledOnOs({OS.LINUX, OS.MAC})
-  @DisplayName("The path of a key file is quoted for the shell in a suggested openssl command")
+  @DisplayName(
+      "A key file's path is shell-quoted in the openssl command that an error message suggests")
   void quotesPathsInCommands() throws Exception {
     Path file = folder.resolve("my key;date.pem");
     Files.writeString(file, issued.certificatePem() + issued.keyPem().replace(" PRI", " EC PRI"));

@@ -67,7 +67,7 @@ class PortTlsTest {
   }
 
   @Test
-  @DisplayName("The TLS keys are replaced when their files have changed, and not before")
+  @DisplayName("The TLS keys are reloaded when the key files change, and are reused otherwise")
   void reloadsChangedFiles() throws Exception {
     PortTls port = open(tls::read, Duration.ZERO);
     Keys first = port.keys();
