@@ -74,7 +74,7 @@ class BootstrapTest {
 
   @Test
   @DisplayName(
-      "The leader contacts an initial member that starts late, even while the transport repeats"
+      "The leader contacts an initial member that starts late, even while the transport resends"
           + " heartbeats to the other members")
   void lateFounderWhileHeartbeatsAreRepeated() {
     assertEquals(Optional.empty(), new BootstrapRun(BootstrapPlan.random(492)).violation());
@@ -84,8 +84,8 @@ class BootstrapTest {
   @Test
   @LongSearch
   @DisplayName(
-      "Initial members with overlapping member lists never have two active leaders if a member on"
-          + " both lists has been running")
+      "Initial members with different member lists never have two active leaders if a member that"
+          + " is on both lists could be contacted")
   void anyNumber() {
     long beyondReach = 0;
     for (long seed = 1; seed <= RUNS; seed++) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Dgrowing.runs} is the number of seeds. */
-@DisplayName("A cluster that has changed its members")
+@DisplayName("A cluster whose membership has changed")
 @LongSearch
 class GrowingClusterTest {
 
@@ -30,8 +30,8 @@ class GrowingClusterTest {
 
   @Test
   @DisplayName(
-      "After a membership change, a surviving quorum stops reporting the lost leader, and elects"
-          + " a member that becomes eligible")
+      "After a membership change, a surviving quorum stops reporting the lost leader, and elects a"
+          + " leader once a member is eligible")
   void survivors() {
     requireNoViolation(SurvivorsRun::new);
   }

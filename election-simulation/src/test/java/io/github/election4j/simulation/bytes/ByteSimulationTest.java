@@ -105,8 +105,8 @@ class ByteSimulationTest {
 
   @Test
   @DisplayName(
-      "The byte-level simulation detects two active leaders if the replica list omits the"
-          + " replicas beyond a network partition")
+      "The byte-level simulation detects two active leaders if the replica list omits replicas on"
+          + " the other side of a partition")
   void overlapIfListLies() {
     assertTrue(
         LongStream.rangeClosed(1, 10)

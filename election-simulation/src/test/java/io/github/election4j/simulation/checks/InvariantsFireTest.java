@@ -105,7 +105,7 @@ class InvariantsFireTest {
 
   @Test
   @DisplayName(
-      "The invariant checker detects a node that reverts to an older configuration, and a leader"
+      "The invariant checker detects a node that reverts to an older configuration, or that leads"
           + " with another term's configuration")
   void seesOldConfiguration() {
     NodeProgress progress = new NodeProgress("a");
@@ -152,8 +152,8 @@ class InvariantsFireTest {
 
   @Test
   @DisplayName(
-      "The invariant checker detects a second change of voters while the lease relies on a grant"
-          + " from before the first change")
+      "The invariant checker detects a change of voters if no quorum of the new voters has granted"
+          + " the leader's entire lease")
   void seesChangeUnderLongLease() {
     LeaseLedger ledger = new LeaseLedger(roster, A, SETTINGS);
     ledger.promised(1, B, 0, 400);
@@ -166,8 +166,8 @@ class InvariantsFireTest {
 
   @Test
   @DisplayName(
-      "The invariant checker detects a voter that persists a shorter lease duration than it has"
-          + " granted")
+      "The invariant checker detects a voter that persists a lease duration too short to cover a"
+          + " lease that the voter has granted")
   void seesForgottenPromise() {
     PromiseBook book = new PromiseBook(roster, A);
     book.promised(new PromiseBook.Holder(B, 1), 1, 0, 100);

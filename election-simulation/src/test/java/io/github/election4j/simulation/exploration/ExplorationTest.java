@@ -57,7 +57,7 @@ class ExplorationTest {
 
   @Test
   @DisplayName(
-      "An exhaustive exploration of the first term of three nodes finds no invariant violation")
+      "An exhaustive exploration of a three-node cluster's first term finds no invariant violation")
   void firstTerm() {
     Bounds bounds = new Bounds(new NodeBounds(1, 2, 1), 4, Faults.NONE);
     exhaust(Plans.threeNodes(bounds).withPromptDisks());
@@ -66,8 +66,8 @@ class ExplorationTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "An exhaustive exploration of the first term of two nodes finds no invariant violation for"
-          + " any timing of their disk writes")
+      "An exhaustive exploration of a two-node cluster's first term finds no invariant violation,"
+          + " however disk writes are timed")
   void firstTermWithSlowDisks() {
     exhaust(Plans.twoNodes(new Bounds(new NodeBounds(1, 2, 1), 2, Faults.NONE)));
   }
@@ -78,7 +78,7 @@ class ExplorationTest {
   }
 
   @Test
-  @DisplayName("Each term has at most one leader in every explored state of a hand-over")
+  @DisplayName("During a hand-over, each term has at most one leader in every explored state")
   void handOvers() {
     explore(Plans.handOvers(new Bounds(THREE_TERMS, 6, new Faults(1, 1, 1))));
   }
@@ -148,8 +148,8 @@ class ExplorationTest {
 
   @Test
   @DisplayName(
-      "At most one leader is active in every explored state, even when the voters change during a"
-          + " lengthened lease")
+      "At most one leader is active in every explored state, even when the voters change while the"
+          + " lease duration is increased")
   void stretchedLeasesAndMembers() {
     Bounds bounds = new Bounds(new NodeBounds(2, 14, 5), 5, new Faults(0, 1, 1));
     explore(Plans.leasesAndMembers(bounds).stretching(Plans.C).from(ELECTED.withLongPromises()));
@@ -169,7 +169,7 @@ class ExplorationTest {
   @Test
   @DisplayName(
       "In every explored state, a replica that restarts during the bootstrap is not mistaken for"
-          + " its previous identity")
+          + " its previous incarnation")
   void restartingFounders() {
     Bounds bounds = new Bounds(new NodeBounds(2, 5, 2), 2, new Faults(0, 0, 1));
     explore(Plans.restartingFounders(bounds), REPLICA_STATES);

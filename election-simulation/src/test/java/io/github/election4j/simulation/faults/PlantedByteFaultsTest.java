@@ -67,7 +67,7 @@ class PlantedByteFaultsTest {
   /** Design, section 4 rule 16, Repetition: an end that is never announced costs no promise. */
   @Test
   @DisplayName(
-      "Suppressing the frames that cancel the automatic repetition of heartbeats never causes two"
+      "Dropping the frames that tell the transport to stop resending heartbeats never causes two"
           + " active leaders")
   void silenceIsNoConsent(@TempDir Path directory) throws Exception {
     for (Mutant mutant : Mutant.harmless()) {

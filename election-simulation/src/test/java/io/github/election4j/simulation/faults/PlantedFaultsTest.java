@@ -67,8 +67,8 @@ class PlantedFaultsTest {
 
   @Test
   @DisplayName(
-      "For each injected bug, the recorded seed that exposes it is within the range of seeds that"
-          + " a new search would try")
+      "The seed recorded for each injected bug lies within the range of seeds that a new search"
+          + " for the bug would try")
   void hasSeedWithinLimit() throws IOException {
     long faults =
         FaultHunt.seeded().stream().filter(mutant -> mutant.ground() != Ground.BYTES).count();
@@ -81,7 +81,7 @@ class PlantedFaultsTest {
   }
 
   @Test
-  @DisplayName("The source edit of every injected bug still applies to the current code")
+  @DisplayName("The patch that injects each bug still applies to the current source code")
   void isUpToDate() throws Exception {
     for (List<Mutant> table : List.of(Mutant.all(), Mutant.harmless())) {
       for (Mutant mutant : table) {
@@ -92,8 +92,8 @@ class PlantedFaultsTest {
 
   @Test
   @DisplayName(
-      "The source edit that injects a bug ignores differences in white space, and throws if the"
-          + " code to replace is missing")
+      "A patch that injects a bug ignores white space differences, and fails if the code to be"
+          + " replaced is missing")
   void isMatchedInAnyFormat() {
     Edit edit = new Edit("X", "if (a) { b", "if ($) { c");
 

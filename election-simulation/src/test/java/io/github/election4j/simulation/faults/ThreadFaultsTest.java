@@ -26,8 +26,8 @@ class ThreadFaultsTest {
 
   @Test
   @DisplayName(
-      "A stress test on real threads finds the injected bug in which a job reads the lease before"
-          + " it registers its run")
+      "A multithreaded stress test finds an injected bug in which a job checks the lease before"
+          + " registering its run")
   void isFound(@TempDir Path directory) throws Exception {
     @SuppressWarnings("unchecked") // The copy of HandOverRace shares Optional with this class.
     IntFunction<Optional<String>> race =

@@ -33,7 +33,7 @@ class HostileMemberTest {
 
   @Test
   @DisplayName(
-      "An attacker that replays old messages can neither keep a dead leader alive nor"
+      "An attacker that replays old messages can neither make a crashed leader appear alive nor"
           + " depose a live leader")
   void sentAgain() {
     Attack.runAll(RUNS, seed -> new ReplayRun(seed));
@@ -41,7 +41,7 @@ class HostileMemberTest {
 
   @Test
   @DisplayName(
-      "A process that duplicates a member's id does not depose the leader, and is never active at"
+      "A process that uses another member's id does not depose the leader, and is never active at"
           + " the same time as another leader")
   void secondProcess() {
     Attack.runAll(4 * RUNS, seed -> new TwinRun(seed));

@@ -91,7 +91,7 @@ class JobSimulationTest {
   @Test
   @LongSearch
   @DisplayName(
-      "A leader that considers its job records complete has every committed record, even if the"
+      "A leader that considers its job records complete holds every committed record, even if the"
           + " voters change rapidly")
   void recordsSurviveChangesOfVoters() {
     int certainReads = 0;

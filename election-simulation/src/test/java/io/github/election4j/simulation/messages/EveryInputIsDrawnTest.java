@@ -79,8 +79,8 @@ class EveryInputIsDrawnTest {
 
   @Test
   @DisplayName(
-      "The default simulation generates every kind of input, effect, request, reply and fault,"
-          + " except for listed omissions")
+      "The default simulation generates every kind of input, effect, request, reply and fault that"
+          + " is not explicitly exempted")
   void everything() {
     Set<FaultKind> faults = new TreeSet<>();
     for (long seed = 1; seed <= SEEDS && !undrawn(faults).equals(DRAWN_ELSEWHERE); seed++) {

@@ -173,7 +173,7 @@ class SlowMembersTest {
   @MethodSource("seeds")
   @DisplayName(
       "A single high-latency follower does not make the leader lengthen its timeouts, and can"
-          + " take over in a single term")
+          + " still be elected in a single term")
   void distantMember(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode first = cluster.start();
@@ -211,7 +211,7 @@ class SlowMembersTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @DisplayName(
-      "A follower that was briefly partitioned does not lengthen its timeouts when it becomes the"
+      "A follower that was briefly partitioned does not lengthen its timeouts after being elected"
           + " leader")
   void followerCutOff(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
@@ -297,7 +297,7 @@ class SlowMembersTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   @DisplayName(
-      "Each time a leader steps down without releasing its lease, the lease duration grows only"
+      "Each time a leader steps down without releasing its lease, the lease duration grows"
           + " slightly instead of doubling")
   void stepDownsDoNotDouble(long seed) {
     DefaultCluster cluster = new DefaultCluster(SettingsPlan.alike(3, LOCAL), seed);
@@ -319,7 +319,7 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {35, 45, 90})
-  @DisplayName("Leader pauses that recur at intervals of 35 to 90 s cause at most two failovers")
+  @DisplayName("If the leader pauses every 35 to 90 s, at most two failovers occur")
   void rarePauses(int periodSeconds) {
     DefaultCluster cluster = new DefaultCluster(5, 2);
     long term = cluster.start().view().term();
@@ -353,8 +353,8 @@ class SlowMembersTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @DisplayName(
-      "With the default timeouts, a leader that pauses for 600 ms after a long period"
-          + " without delays keeps its leadership")
+      "With the default timeouts, a leader keeps leading despite a 600 ms pause that follows a"
+          + " long period without delays")
   void toleratesAPause(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode leader = cluster.start();
@@ -369,8 +369,8 @@ class SlowMembersTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @DisplayName(
-      "An upgraded member can lead members of previews 1 and 2, whose fixed timeouts make them"
-          + " refuse its longer lease")
+      "An upgraded member can lead members that run preview release 1 or 2, although their fixed"
+          + " timeouts rule out a longer lease")
   void leadsMembersWithFixedTimes(long seed) {
     MachineSettings fixed = MachineSettings.of(ElectionSettings.DEFAULTS);
     List<MachineSettings> mixed = List.of(fixed, fixed, SETTINGS);
@@ -406,8 +406,8 @@ class SlowMembersTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @DisplayName(
-      "The first election does not wait for an election timeout, even if the preferred initial"
-          + " member is ineligible")
+      "A new cluster elects a leader without waiting for an election timeout, even if the"
+          + " preferred initial member is ineligible")
   void firstElectionWithoutTheHighest(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     cluster.nodes().getLast().setEligible(false);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that all begin to wait at the same moment, with the default timing. */
-@DisplayName("Split votes in a first election")
+@DisplayName("Split votes in a cluster's first election")
 @Tag("thorough")
 class SplitVotesTest {
 
@@ -92,8 +92,8 @@ class SplitVotesTest {
 
   @Test
   @DisplayName(
-      "When all nodes start their election timeouts together, at most one first election in"
-          + " a thousand ends in a split vote")
+      "When all nodes start their election timers together, at most 1 in 1,000 new clusters has a"
+          + " split vote in its first election")
   void rarelySplitsVotes() {
     int starts = 0;
     int split = 0;

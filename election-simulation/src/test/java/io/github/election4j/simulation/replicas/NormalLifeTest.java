@@ -89,8 +89,8 @@ class NormalLifeTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "If one of three replicas stops permanently, the missing replica and the reduced fault"
-          + " tolerance each cause one warning")
+      "If one of three replicas stops permanently, one warning reports the missing replica and"
+          + " another the reduced fault tolerance")
   void neverReturns() {
     ReplicaRun run = run(Source.FIXED, 0);
     run.play(

@@ -106,7 +106,7 @@ class ReplicaSimulationTest {
   @ParameterizedTest
   @EnumSource(names = {"PODS", "NAME", "FIXED"})
   @Tag("thorough")
-  @DisplayName("A rolling update of five replicas moves the leadership at most twice")
+  @DisplayName("A rolling update of five replicas changes the leader at most twice")
   void rollWithFewMoves(ReplicaPlan.Source source) {
     boolean fixed = source == ReplicaPlan.Source.FIXED;
     long stalenessNanos = source == ReplicaPlan.Source.NAME ? Nanos.SECOND : 0;
@@ -141,8 +141,8 @@ class ReplicaSimulationTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "Idle replicas on Kubernetes make three API requests per minute in total, and can fail over"
-          + " while the API server is down")
+      "Idle replicas on Kubernetes make a total of three API requests per minute, and can fail"
+          + " over while the API server is down")
   void restWithoutApiServer() {
     ReplicaRun run = podsRun(1);
     run.play(
@@ -195,7 +195,7 @@ class ReplicaSimulationTest {
   @CsvSource({"2, 1", "3, 1", "3, 2", "5, 3", "7, 1"})
   @Tag("thorough")
   @DisplayName(
-      "If the leader's pod is force-deleted, the leadership passes to a pod that Kubernetes still"
+      "If the leader's pod is force-deleted, leadership passes to a pod that Kubernetes still"
           + " lists")
   void handOverWithoutToken(int pods, int deleted) {
     for (long seed = 1; seed <= seedsUpTo(4); seed++) {
@@ -225,8 +225,8 @@ class ReplicaSimulationTest {
   @ValueSource(ints = {1, 2, 3, 7})
   @Tag("thorough")
   @DisplayName(
-      "While the API server rejects the tokens of all pods, the cluster stays intact, with at"
-          + " most one hand-over per replica")
+      "While the API server rejects every pod's token, the cluster stays intact, with at most one"
+          + " hand-over per replica")
   void outlastLateTokens(int pods) {
     ReplicaRun run = podsRun(1);
     run.play(
@@ -253,7 +253,7 @@ class ReplicaSimulationTest {
   @Tag("thorough")
   @DisplayName(
       "A leader whose pod is force-deleted is replaced and removed, even after the API server has"
-          + " rejected the tokens of all pods")
+          + " rejected every pod's token")
   void handOverAfterLateTokens(int pods) {
     ReplicaRun run = podsRun(1);
     run.play(
@@ -299,8 +299,8 @@ class ReplicaSimulationTest {
 
   @Test
   @DisplayName(
-      "The replica simulation detects two active leaders if the replica list omits the replicas"
-          + " beyond a network partition")
+      "The replica simulation detects two active leaders if the replica list omits replicas on the"
+          + " other side of a partition")
   void overlapIfListLies() {
     assertTrue(
         LongStream.rangeClosed(1, 10)

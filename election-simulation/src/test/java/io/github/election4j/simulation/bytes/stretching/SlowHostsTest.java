@@ -39,7 +39,7 @@ class SlowHostsTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @DisplayName(
-      "The cluster elects a stable leader when the quorum comes to depend on a host with a"
+      "The cluster elects a stable leader even if the quorum must include a host with a"
           + " permanently slow network or disk")
   void elect(long seed) {
     assertElects(Plan.calm(2), seed);

@@ -54,8 +54,8 @@ class StretchScoreTest {
 
   @Test
   @DisplayName(
-      "On recorded delay traces, adaptive timeouts produce the lost leaderships and failover"
-          + " times listed in the golden file")
+      "When recorded delays are replayed, adaptive timeouts produce the leadership losses and"
+          + " failover times in the golden file")
   void matchesTheGoldenFile() throws IOException {
     List<DelayTrace> traces = new ArrayList<>();
     try (Stream<Path> files = Files.list(FOLDER.resolve("traces"))) {
