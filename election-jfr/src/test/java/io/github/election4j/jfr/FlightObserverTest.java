@@ -190,8 +190,8 @@ class FlightObserverTest {
 
   @Test
   @DisplayName(
-      "The JFR event of a leadership contains its full duration, even if the leadership began"
-          + " before the recording")
+      "A leadership's JFR event contains the full duration, even if the leadership began before"
+          + " the recording started")
   void begunBefore() throws Throwable {
     observer.observe(Instant.EPOCH, new Happened(new ElectionEvent.LeadershipGained(2)));
     Instant next = Instant.EPOCH.plus(Duration.ofDays(1));
@@ -254,7 +254,8 @@ class FlightObserverTest {
   @Test
   @Tag("thorough")
   @DisplayName(
-      "Adding election-jfr records a cluster's events, and the documented jfr commands print them")
+      "With election-jfr added, JFR records a cluster's events, and the documented jfr commands"
+          + " print the events")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
   void cluster() throws Throwable {
     AtomicReference<Leader> former = new AtomicReference<>();

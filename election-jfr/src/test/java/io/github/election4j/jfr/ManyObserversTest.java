@@ -14,14 +14,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A recording of many elections")
+@DisplayName("JFR recordings of many Election instances")
 @Tag("thorough")
 class ManyObserversTest {
 
   @Test
   @DisplayName(
-      "A JFR recording captures the leadership of each of many elections without starting a"
-          + " thread per election")
+      "A JFR recording captures the leaderships of many Election instances without starting a"
+          + " thread for each instance")
   void threads() {
     Set<String> led = ConcurrentHashMap.newKeySet();
     try (RecordingStream recording = new RecordingStream()) {

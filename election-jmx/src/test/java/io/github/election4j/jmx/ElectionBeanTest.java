@@ -126,8 +126,8 @@ class ElectionBeanTest {
 
   @Test
   @DisplayName(
-      "The MXBean operation resign() transfers the leadership, and the old and the new leader"
-          + " each emit a JMX notification")
+      "The MXBean operation resign() transfers leadership, and both the old and the new leader"
+          + " emit a JMX notification")
   void orders() throws Exception {
     Leader first = cluster.awaitLeader(BOUND);
     for (ObjectName name : names()) {
@@ -188,8 +188,8 @@ class ElectionBeanTest {
 
   @Test
   @DisplayName(
-      "A member's MXBean is unregistered when the member closes, and registered again when it"
-          + " restarts")
+      "A member's MXBean is unregistered when the member closes, and registered again when the"
+          + " member restarts")
   void closed() throws Exception {
     cluster.stop("n1");
     assertFalse(server.isRegistered(name("n1")));

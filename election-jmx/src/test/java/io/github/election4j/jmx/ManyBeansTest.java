@@ -24,14 +24,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The MXBeans of many elections")
+@DisplayName("The MXBeans of many Election instances")
 @Tag("thorough")
 class ManyBeansTest {
 
   private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
 
   @Test
-  @DisplayName("The MXBeans of many elections do not add a thread for each election")
+  @DisplayName(
+      "Registering MXBeans for many Election instances does not start a thread for each instance")
   void threads() throws JMException {
     ObjectName all = new ObjectName("io.github.election4j:type=Election,*");
     ThreadGrowth.assertBounded(
@@ -60,7 +61,8 @@ class ManyBeansTest {
 
   @Test
   @DisplayName(
-      "JMX listeners that block do not stall an election or the notifications of other MXBeans")
+      "A JMX listener that blocks does not stall its member or delay notifications from other"
+          + " MXBeans")
   void blockedListeners() throws JMException {
     int count = 12;
     AtomicInteger blocked = new AtomicInteger();

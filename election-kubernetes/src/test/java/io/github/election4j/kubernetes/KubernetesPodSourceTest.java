@@ -119,8 +119,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "The Kubernetes pod source reads all pages of a pod list, including an empty page, with"
-          + " each kind of HTTP body framing")
+      "The Kubernetes pod source reads all pages of a pod list, even empty pages, however the HTTP"
+          + " body is framed")
   void pages() throws IOException {
     server.reply(200, page("a+b=", pod("report-a", "10.0.0.1")));
     server.reply(out -> out.write(Samples.chunked(page("c"), 7).getBytes(UTF_8)));
@@ -188,8 +188,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "The pod source reports a service account token that is missing, malformed or not bound to"
-          + " a pod, and recovers once it is valid")
+      "The pod source reports a missing, malformed or unbound service account token, and recovers"
+          + " once the token is valid")
   void badTokens() throws IOException {
     Files.delete(directory.resolve("token"));
     assertFails("automountServiceAccountToken: true", source::ownPod);
@@ -241,7 +241,7 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "Outside a pod, the Kubernetes pod source reports that it is not running in a pod, rather"
+      "Outside a pod, the Kubernetes pod source reports that the process is not in a pod, rather"
           + " than that the token is missing")
   void outside() throws IOException {
     Files.delete(directory.resolve("token"));
@@ -268,7 +268,8 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName("The SSLContext for the Kubernetes API server is reused until ca.crt changes")
+  @DisplayName(
+      "The SSLContext used to connect to the Kubernetes API server is reused until ca.crt changes")
   void keepsContext() throws Exception {
     ServiceAccount account = new ServiceAccount(directory.toString());
     SSLContext first = account.tls();
@@ -369,8 +370,8 @@ class KubernetesPodSourceTest {
   @ParameterizedTest
   @CsvSource({"401, token", "404, instead of 200", "302, instead of 200", "500, etcd", "429, many"})
   @DisplayName(
-      "Pod lookups that fail with the same HTTP status have the same error message, and do not"
-          + " follow redirects")
+      "A pod lookup does not follow HTTP redirects, and always reports the same error message for"
+          + " the same HTTP status")
   void statuses(int status, String expected) {
     server.reply(status, status("at 10:00"), "Location: /elsewhere");
     server.reply(status, status("at 10:01"), "Location: /elsewhere");
@@ -381,8 +382,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "A pod lookup reports the server's message about an invalid selector, truncated and without"
-          + " control characters")
+      "If the label selector is invalid, a pod lookup reports the server's message, truncated and"
+          + " without control characters")
   void badSelector() {
     server.reply(400, status("unable to parse requirement:\\n\\u001b" + "x".repeat(2_000)));
     assertTrue(assertFails("(unable to parse requirement:??xxx", this::list).length() < 400);
@@ -393,8 +394,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "The pod source's error messages never contain the service account token, even if the"
-          + " server echoes it in its response")
+      "The pod source's error messages never contain the service account token, even if the API"
+          + " server echoes the token")
   void echo() {
     for (String echo : List.of(TOKEN, SIGNATURE, "x".repeat(280) + SIGNATURE)) {
       server.reply(400, status(echo));
@@ -431,8 +432,7 @@ class KubernetesPodSourceTest {
   }
 
   @Test
-  @DisplayName(
-      "The timeout of a pod lookup applies to all pages of the list together, not to each page")
+  @DisplayName("A pod lookup's timeout applies to the whole pod list, not to each page")
   void deadline() {
     for (int i = 0; i < 3; i++) {
       server.reply(
@@ -457,8 +457,8 @@ class KubernetesPodSourceTest {
   @ParameterizedTest
   @CsvSource({"0, 4", "5, 10", "31, 60"})
   @DisplayName(
-      "The timeout of a pod lookup is twice the duration of the previous lookup, but between 4 s"
-          + " and 60 s")
+      "A pod lookup's timeout is twice the duration of the previous lookup, with a minimum of 4 s"
+          + " and a maximum of 60 s")
   void deadlineFollowsSuccess(int took, int next) throws IOException {
     List.of(4, 8, 16).forEach(this::assertDeadline);
     replyAfter(took);
@@ -504,8 +504,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName(
-      "Interrupting its virtual thread aborts a pod lookup, and the next lookup uses a longer"
-          + " timeout")
+      "A pod lookup aborts when its virtual thread is interrupted, and the next lookup uses a"
+          + " longer timeout")
   void interrupted() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);
     server.reply(out -> asked.countDown());

@@ -34,7 +34,8 @@ class ParsersTest {
   private final Random random = new Random(SEED);
 
   @Test
-  @DisplayName("The JSON reader skips any value, and then reads the following string correctly")
+  @DisplayName(
+      "The JSON reader can skip any kind of value and still read the next string correctly")
   void roundTrip() throws IOException {
     for (int i = 0; i < 1_000; i++) {
       String text = randomText();
@@ -46,7 +47,7 @@ class ParsersTest {
   }
 
   @Test
-  @DisplayName("The HTTP parser reads a body in chunks of any size")
+  @DisplayName("The HTTP parser reads a chunked body with chunks of any size")
   void chunks() throws IOException {
     for (int size = 1; size <= PAGE.length(); size++) {
       assertEquals(PAGE, body(Samples.chunked(PAGE, size)));
@@ -119,8 +120,8 @@ class ParsersTest {
 
   @Test
   @DisplayName(
-      "The HTTP and JSON parsers limit the nesting depth, the length of strings, literals and"
-          + " lines, and the number of headers")
+      "The HTTP and JSON parsers limit the nesting depth, the header count, and the length of"
+          + " strings, literals and lines")
   void limits() throws IOException {
     int depth = JsonReader.MAX_DEPTH;
     skip("[".repeat(depth) + "]".repeat(depth));

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A list of pods")
+@DisplayName("The parsing of Kubernetes pod lists")
 class PodListTest {
 
   private static final String POD = pod("a", "10.0.0.1");
@@ -56,7 +56,7 @@ class PodListTest {
 
   @Test
   @DisplayName(
-      "A pod list includes a pod only when all its containers, except init and ephemeral"
+      "A pod list omits a pod until all of the pod's containers, except init and ephemeral"
           + " containers, have been created")
   void allContainers() throws IOException {
     String two = POD.replace("\"containers\":[", "\"containers\":[{\"name\":\"proxy\"},");
@@ -74,7 +74,9 @@ class PodListTest {
 
   @ParameterizedTest
   @CsvSource({"Running,true", "Pending,true", "Unknown,true", "Succeeded,false", "Failed,false"})
-  @DisplayName("A pod list includes a pod, even a terminating pod, until the pod has finished")
+  @DisplayName(
+      "A pod list includes a pod until the pod's phase is Succeeded or Failed, even while the pod"
+          + " is terminating")
   void phases(String phase, boolean listed) throws IOException {
     String terminating = "\"deletionTimestamp\":\"2026-01-01T00:00:00Z\",\"creationTimestamp\"";
     String pod = POD.replace("Running", phase).replace("\"creationTimestamp\"", terminating);
@@ -82,7 +84,8 @@ class PodListTest {
   }
 
   @Test
-  @DisplayName("A pod list contains each address of a pod once, formatted as by InetAddress")
+  @DisplayName(
+      "A pod list contains each of a pod's addresses once, in the format that InetAddress uses")
   void addressForms() throws IOException {
     assertEquals(
         List.of("10.0.0.1:7400", "[fd00:0:0:0:0:0:0:a]:7400"),
@@ -97,15 +100,14 @@ class PodListTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"localhost", "cafe", "1.2.3", "1.2.3.256", "01.2.3.4", ":::", "::1%lo", "[::1]"})
-  @DisplayName("The entire pod list is rejected if the address of any pod is not an IP literal")
+  @DisplayName("The entire pod list is rejected if any pod's address is not an IP literal")
   void malformedAddress(String ip) {
     assertThrows(ProtocolException.class, () -> addresses(POD, pod("b", ip)));
   }
 
   @Test
   @DisplayName(
-      "The entire pod list is rejected if the name or UID of any pod is empty, malformed or too"
-          + " long")
+      "The entire pod list is rejected if any pod's name or UID is empty, malformed or too long")
   void malformedNames() {
     for (String value : List.of("\"a\"", "\"uid-a\"", "\"node-1\"", "\"app\"")) {
       for (String bad : List.of("", "a\\nb", "a b", "a".repeat(254))) {
@@ -128,7 +130,7 @@ class PodListTest {
         "{\"kind\":\"PodList\",\"items\":[{}]}",
         "{\"kind\":\"PodList\",\"items\":[]}{}"
       })
-  @DisplayName("A response that is not a valid pod list is refused")
+  @DisplayName("An API server response that is not a valid pod list is rejected")
   void otherReply(String body) {
     assertThrows(ProtocolException.class, () -> new PodList(7400).readPage(stream(body)));
   }

@@ -90,8 +90,8 @@ class CronAtClockChangeTest {
   @ParameterizedTest
   @CsvSource({"30, 2", "0, *"})
   @DisplayName(
-      "Across daylight saving transitions in every time zone, a daily cron schedule fires once a"
-          + " day and an hourly one keeps firing")
+      "Across daylight saving transitions in every time zone, a daily cron job fires once a day"
+          + " and an hourly job keeps firing")
   void agreesWithModel(String minutes, String hours) {
     assertAgreesWithModel(minutes, hours);
   }
@@ -112,8 +112,8 @@ class CronAtClockChangeTest {
         "0,15,30,45|*"
       })
   @DisplayName(
-      "Across daylight saving transitions, various daily and sub-hourly cron schedules fire at"
-          + " the times of a reference model")
+      "Across daylight saving transitions, daily and sub-hourly cron schedules fire at the times"
+          + " that a reference model predicts")
   void agreesAtOtherTimes(String minutes, String hours) {
     assertAgreesWithModel(minutes, hours);
   }
@@ -141,8 +141,8 @@ class CronAtClockChangeTest {
 
   @Test
   @DisplayName(
-      "A cron schedule finds its next run even if that falls into a daylight saving gap a year"
-          + " ahead")
+      "A cron schedule finds its next run even if the scheduled time is a year ahead and falls in"
+          + " a daylight saving gap")
   void farAway() {
     Schedule yearly =
         Schedule.of(CronExpression.parse("0 30 2 26 3 *")::next, ZoneId.of("Europe/Berlin"));

@@ -92,8 +92,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "The member list of a Spring profile replaces the list in the base properties file, even if"
-          + " that list is longer")
+      "A Spring profile's member list replaces the list in the base properties file, even if the"
+          + " base list is longer")
   void profileReplacesTheList() throws IOException {
     for (String base : List.of(alone(), list(5))) {
       try (ConfigurableApplicationContext application = run(base, list(3))) {
@@ -137,8 +137,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "The starter uses the application's transport bean, and election.transport selects one if"
-          + " there are several")
+      "The starter uses the application's transport bean, and election.transport selects among"
+          + " several transport beans")
   void transportBean() throws IOException {
     Route first = new Route("first", new ArrayList<>());
     Route second = new Route("second", new ArrayList<>());
@@ -177,7 +177,9 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("A member with eligible=false stays ineligible when the application is ready")
+  @DisplayName(
+      "A member configured with eligible=false stays ineligible after the Spring application"
+          + " becomes ready")
   void ineligible() throws IOException {
     variables.put("ELECTION_ELIGIBLE", "false");
     try (ConfigurableApplicationContext application = run(alone(), "")) {
@@ -187,8 +189,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "An environment variable overrides a property even if the two use different aliases of the"
-          + " setting")
+      "An environment variable overrides a property even if the variable and the property use"
+          + " different aliases for the setting")
   void variableOverridesAnotherName() throws IOException {
     try (ConfigurableApplicationContext application =
         run(
@@ -213,8 +215,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "With election.standalone=true, each application becomes a leader when it is ready, without"
-          + " opening the election port")
+      "With election.standalone=true, each application becomes a leader once it is ready, and does"
+          + " not open the election port")
   void standalone() throws IOException {
     sources.set(0, JobApplication.Complete.class);
     String file = list(3) + "election.standalone=true";
@@ -251,8 +253,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "election.standalone is disabled by 'false' or an empty value, and an invalid value such as"
-          + " 'maybe' is rejected")
+      "Setting election.standalone to 'false' or an empty value disables it, and an invalid value"
+          + " such as 'maybe' is rejected")
   void notStandalone() throws IOException {
     for (String value : List.of("false", "")) {
       String file = list(3) + "election.standalone=true";
@@ -275,8 +277,8 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "On Kubernetes, combining election.standalone with a list of peers is rejected, unless a"
-          + " test's properties enable standalone")
+      "On Kubernetes, election.standalone=true is rejected if peers are also configured, unless it"
+          + " is set in a test's properties")
   void standaloneOnKubernetes() throws IOException {
     variables.put("KUBERNETES_SERVICE_HOST", "127.0.0.1");
     variables.put("KUBERNETES_SERVICE_PORT", "1");
@@ -429,7 +431,9 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @DisplayName("A member stays ineligible if the application becomes ready during its shutdown")
+  @DisplayName(
+      "A member stays ineligible if ApplicationReadyEvent arrives after the application has begun"
+          + " to shut down")
   void readyDuringShutdown() throws IOException {
     try (ConfigurableApplicationContext application = run("election.standalone=true", "")) {
       ElectionLifecycle lifecycle = application.getBean(ElectionLifecycle.class);
@@ -443,8 +447,7 @@ class ElectionAutoConfigurationTest {
 
   @Test
   @DisplayName(
-      "If the application defines its own Election bean, the starter uses that bean and does not"
-          + " change it")
+      "If the application defines its own Election bean, the starter uses that bean unchanged")
   void ownBean() throws IOException {
     sources.set(0, JobApplication.Complete.class);
     sources.add(OwnElection.class);

@@ -42,7 +42,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 
 /** {@code .ci/spring} tests the pause of Spring Boot 4, and signals. */
-@DisplayName("The election in the life cycle of a Spring context")
+@DisplayName("The Election bean in the life cycle of a Spring context")
 class ElectionLifecycleTest {
 
   @TempDir private Path folder;
@@ -108,8 +108,8 @@ class ElectionLifecycleTest {
 
   @Test
   @DisplayName(
-      "A member stays ineligible across a context restart if the application requested that, but"
-          + " not if a failed task caused it")
+      "Restarting a Spring context preserves an explicit eligible(false), but not the"
+          + " ineligibility caused by a failed task")
   void restoresEligibility() throws IOException {
     try (ConfigurableApplicationContext application =
         new JobApplication(Object.class).run(arguments("replica"))) {
@@ -146,8 +146,8 @@ class ElectionLifecycleTest {
   @ParameterizedTest
   @ValueSource(classes = {Object.class, FollowsReadiness.class})
   @DisplayName(
-      "A leader keeps leading in Spring's state REFUSING_TRAFFIC, unless a listener ties"
-          + " eligibility to readiness")
+      "A leader keeps leading when Spring's readiness state is REFUSING_TRAFFIC, unless a listener"
+          + " ties eligibility to readiness")
   void readiness(Class<?> bean) {
     try (ConfigurableApplicationContext application = new JobApplication(bean).run()) {
       Election election = application.getBean(Election.class);
@@ -167,7 +167,7 @@ class ElectionLifecycleTest {
   }
 
   @Test
-  @DisplayName("The member is eligible before any listener of ApplicationReadyEvent is called")
+  @DisplayName("The member becomes eligible before any ApplicationReadyEvent listener is called")
   void readyListener() {
     new JobApplication(Ready.class).run().close();
   }

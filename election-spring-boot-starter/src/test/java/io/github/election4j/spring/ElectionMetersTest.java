@@ -21,7 +21,7 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The Micrometer meters of an election")
+@DisplayName("A member's Micrometer meters")
 class ElectionMetersTest {
 
   private static final String UNAVAILABLE = "election.voters.unavailable";
@@ -51,7 +51,7 @@ class ElectionMetersTest {
   }
 
   @Test
-  @DisplayName("The meters of a standalone member report a failing job")
+  @DisplayName("A standalone member's Micrometer meters report a failing job")
   void standalone() {
     try (ManualElection election = new ManualElection("standalone").grant()) {
       MeterRegistry meters = bind(election);
@@ -76,8 +76,8 @@ class ElectionMetersTest {
 
   @Test
   @DisplayName(
-      "The meter election.task.hanging reports a task that keeps running after its leadership has"
-          + " ended")
+      "The meter election.task.hanging reports a task that keeps running after its member has"
+          + " stopped leading")
   void hanging() {
     Semaphore started = new Semaphore(0);
     Semaphore end = new Semaphore(0);
@@ -100,7 +100,7 @@ class ElectionMetersTest {
   }
 
   @Test
-  @DisplayName("A disabled election does not register any meters")
+  @DisplayName("With election.enabled=false, the starter does not register any meters")
   void disabled() {
     try (ManualElection election = new ManualElection("disabled")) {
       assertEquals(List.of(), bind(election).getMeters());

@@ -35,8 +35,7 @@ class HealthResultTest {
 
   @Test
   @DisplayName(
-      "The liveness check reports the leader and the term, and is DOWN only after the member has"
-          + " stopped")
+      "The liveness check reports the leader and the term, and stays UP until the member stops")
   void liveness() {
     Supplier<HealthResult> liveness = HealthResult.liveness(manual, List::of);
     assertEquals(
@@ -56,8 +55,8 @@ class HealthResultTest {
 
   @Test
   @DisplayName(
-      "The readiness check of a persistent member is DOWN until the member first becomes ready,"
-          + " and whenever it cannot vote")
+      "A persistent member's readiness check is DOWN until the member first becomes ready, and"
+          + " whenever the member cannot vote")
   void readiness() {
     Supplier<HealthResult> readiness = HealthResult.readiness(scripted());
     List<Boolean> answers = new ArrayList<>();

@@ -95,8 +95,8 @@ class LeaderScheduledTest {
 
   @Test
   @DisplayName(
-      "A @LeaderScheduled method runs while an application-defined Election bean leads, and can"
-          + " be called directly at any time")
+      "A @LeaderScheduled method runs while the application's own Election bean is the leader, and"
+          + " can always be called directly")
   void ownElection() throws Exception {
     try (ConfigurableApplicationContext application =
         new JobApplication(Once.class).complete().withElection(manual).run()) {
@@ -112,7 +112,8 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("A @LeaderScheduled method of a lazy bean runs, and the health details list its job")
+  @DisplayName(
+      "A lazy bean's @LeaderScheduled method runs, and the job appears in the health details")
   void lazy() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Once.class, bean -> bean.setLazyInit(true))
@@ -204,8 +205,8 @@ class LeaderScheduledTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @DisplayName(
-      "A @LeaderScheduled method is called through its JDK or CGLIB proxy, and its exception is"
-          + " not wrapped")
+      "A @LeaderScheduled method is called through the bean's JDK or CGLIB proxy, and an exception"
+          + " from the method is not wrapped")
   void proxy(boolean ofClass) {
     List<String> intercepted = new CopyOnWriteArrayList<>();
     try (ConfigurableApplicationContext application =
@@ -269,8 +270,8 @@ class LeaderScheduledTest {
 
   @Test
   @DisplayName(
-      "The meters of a @LeaderScheduled method count its runs by outcome, and record the time of"
-          + " its last success")
+      "The meters for a @LeaderScheduled method count runs by outcome, and record the time of the"
+          + " last successful run")
   void meters() {
     MeterRegistry meters = new SimpleMeterRegistry();
     try (ConfigurableApplicationContext application =
@@ -359,7 +360,8 @@ class LeaderScheduledTest {
 
   @Test
   @DisplayName(
-      "Closing a child Spring context stops its jobs, but not the election of the parent context")
+      "Closing a child Spring context stops the child's jobs, but not the parent context's"
+          + " Election bean")
   void childContext() {
     try (GenericApplicationContext parent = new GenericApplicationContext()) {
       parent.registerBean(Election.class, manual::grant);
@@ -379,7 +381,9 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("A @LeaderScheduled method does not keep the JVM running after a failed start")
+  @DisplayName(
+      "A @LeaderScheduled method does not keep the JVM running after the application fails to"
+          + " start")
   void failedStart() {
     ApplicationRunner failing =
         arguments -> {
@@ -446,7 +450,7 @@ class LeaderScheduledTest {
 
   @Test
   @DisplayName(
-      "If the election is disabled, a @LeaderScheduled method neither runs nor keeps the JVM"
+      "With election.enabled=false, a @LeaderScheduled method neither runs nor keeps the JVM"
           + " running")
   void disabledElection() {
     try (ConfigurableApplicationContext application =

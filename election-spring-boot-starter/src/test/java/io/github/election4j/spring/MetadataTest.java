@@ -27,8 +27,7 @@ class MetadataTest {
 
   @Test
   @DisplayName(
-      "spring-configuration-metadata.json lists each setting of the library and each key of the"
-          + " starter")
+      "spring-configuration-metadata.json lists every library setting and every starter property")
   void current() throws IOException {
     List<String> properties = new ArrayList<>();
     Settings.ALL.forEach(setting -> properties.add(property(setting)));

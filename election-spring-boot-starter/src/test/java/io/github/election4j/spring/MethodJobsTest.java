@@ -29,8 +29,8 @@ class MethodJobsTest {
 
   @Test
   @DisplayName(
-      "A @LeaderScheduled job is cancelled if another thread stops the jobs while it is being"
-          + " registered")
+      "A @LeaderScheduled job is cancelled if another thread stops the method's jobs during the"
+          + " job's registration")
   void changeDuringUpdate() {
     DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
     MethodJobs jobs = new MethodJobs("poller", JobMethod.allOf(Poller.class).getFirst(), 0);

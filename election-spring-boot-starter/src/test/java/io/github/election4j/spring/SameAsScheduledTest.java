@@ -157,7 +157,7 @@ class SameAsScheduledTest {
   @Test
   @DisplayName(
       "Without @EnableScheduling, a @LeaderScheduled job still uses the TaskDecorator bean, and"
-          + " its exception is recorded")
+          + " the job's exception is recorded")
   void decorators() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Poller.class)
@@ -174,7 +174,7 @@ class SameAsScheduledTest {
 
   @Test
   @DisplayName(
-      "Each run of a @LeaderScheduled job is recorded as Spring's observation"
+      "Each run of a @LeaderScheduled job is recorded as the Spring observation"
           + " tasks.scheduled.execution")
   void observation() {
     MeterRegistry meters = new SimpleMeterRegistry();
@@ -207,7 +207,7 @@ class SameAsScheduledTest {
     "--spring.threads.virtual.enabled=true;--election.platform-threads=true, false"
   })
   @DisplayName(
-      "A @LeaderScheduled job uses virtual or platform threads as Spring does, and reuses its"
+      "A @LeaderScheduled job follows Spring's choice of virtual or platform threads, and reuses a"
           + " platform thread until shutdown")
   void threads(String arguments, boolean virtual, @TempDir Path folder) throws Exception {
     for (String member :
@@ -363,8 +363,8 @@ class SameAsScheduledTest {
 
   @Test
   @DisplayName(
-      "The starter suggests election.standalone if a replica waits for other replicas, or if its"
-          + " port is in use")
+      "The starter suggests election.standalone if a replica is waiting for other replicas, or if"
+          + " the replica's port is in use")
   void standalone() throws IOException {
     List<String> lines = new CopyOnWriteArrayList<>();
     String own = FreePorts.nextAddress();
@@ -415,8 +415,7 @@ class SameAsScheduledTest {
             + " expired"
       })
   @DisplayName(
-      "The starter replaces the names of settings in the library's messages with Spring property"
-          + " names")
+      "The starter replaces setting names in the library's messages with Spring property names")
   void wording(String text, String expected) {
     assertEquals(expected, SpringWording.withProperties(text));
   }
