@@ -142,7 +142,7 @@ class ArchitectureTest {
   @Test
   @DisplayName(
       "The settings package does not use the SPI directly, and only the classes Setting and"
-          + " Settings depend on it indirectly")
+          + " Settings depend on the SPI indirectly")
   void settingsBelowSpi() {
     assertFalse(
         requireNonNull(graph(ArchitectureTest::packageOf).get(API + "internal.settings"))
@@ -182,8 +182,8 @@ class ArchitectureTest {
 
   @Test
   @DisplayName(
-      "In the core and the socket transport, only platform, I/O, log and TLS code reads the clock,"
-          + " creates threads or opens sockets")
+      "In the core and the socket transport, clocks, threads and sockets are confined to the"
+          + " platform, I/O, log and TLS code")
   void onlyThroughPlatforms() throws IOException {
     List<Path> simulated =
         Project.files(".java").stream()
@@ -204,8 +204,8 @@ class ArchitectureTest {
 
   @Test
   @DisplayName(
-      "In the replicas packages, only ListRules and ListWording depend on the source of the"
-          + " replica list")
+      "In the replicas packages, only ListRules and ListWording depend on where the replica list"
+          + " comes from")
   void kindOfList() {
     Set<String> users = new TreeSet<>();
     USES.stream()
@@ -218,7 +218,8 @@ class ArchitectureTest {
 
   @Test
   @DisplayName(
-      "Only the log package of the core calls System.Logger, because a logger may block forever")
+      "Within the core, only the log package calls System.Logger, because a logger may block"
+          + " forever")
   void logger() {
     Set<String> users = new TreeSet<>();
     USES.stream()
@@ -230,7 +231,7 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("ThreadLimiter reads the clock of its platform instead of the system clock")
+  @DisplayName("ThreadLimiter reads its platform's clock instead of the system clock")
   void threadLimiter() {
     Set<String> used = graph(ArchitectureTest::topLevel).get(CORE + "platform.ThreadLimiter");
     assertFalse(requireNonNull(used).contains("java.lang.System"));
@@ -238,8 +239,8 @@ class ArchitectureTest {
 
   @Test
   @DisplayName(
-      "The state machine, the replica policy and all classes that they use have no threads,"
-          + " clocks, locks or I/O")
+      "The state machine, the replica policy and their dependencies do not use threads, clocks,"
+          + " locks or I/O")
   void machine() {
     Map<String, Set<String>> graph = graph(UnaryOperator.identity());
     Set<String> reached = new TreeSet<>(graph.keySet());

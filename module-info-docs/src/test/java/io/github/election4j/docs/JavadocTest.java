@@ -41,7 +41,7 @@ final class JavadocTest {
   }
 
   @Test
-  @DisplayName("The Javadoc of each deprecated member links to its replacement")
+  @DisplayName("The Javadoc of each deprecated API element links to the element's replacement")
   void replacements() throws IOException {
     int checked = 0;
     for (Path file : Project.files(".java")) {

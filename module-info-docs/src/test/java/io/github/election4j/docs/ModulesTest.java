@@ -91,7 +91,7 @@ class ModulesTest {
 
   @Test
   @DisplayName(
-      "The META-INF/services files of each module list the same providers as its module descriptor")
+      "Each module's META-INF/services files list the same providers as the module descriptor")
   void services() throws IOException {
     String looked =
         Files.readString(
@@ -142,8 +142,8 @@ class ModulesTest {
 
   @Test
   @DisplayName(
-      "The three modules that a member needs can be packed as jars, and their total size is"
-          + " printed")
+      "The three modules that a member needs can be packaged as jars, and the test prints the"
+          + " jars' total size")
   void size(@TempDir Path folder) throws IOException {
     long bytes = 0;
     for (String module : List.of("election-api", "election-core", "transport-socket")) {

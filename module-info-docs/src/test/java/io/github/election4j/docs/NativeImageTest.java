@@ -31,7 +31,7 @@ class NativeImageTest {
       Project.modules().stream().filter(it -> !it.descriptor().name().endsWith(".cli")).toList();
 
   @Test
-  @DisplayName("The native-image metadata of each jar lists the jar's services and their providers")
+  @DisplayName("Each jar's native-image metadata lists the jar's services and service providers")
   void providers() throws IOException {
     int providers = 0;
     for (ModuleReference module : LIBRARY) {

@@ -88,8 +88,8 @@ class ProtocolPageTest {
 
   @Test
   @DisplayName(
-      "Decoding the golden frames with the field lists of protocol.md gives the same values as the"
-          + " codec")
+      "Decoding the golden frames according to the field lists in protocol.md gives the same"
+          + " values as the codec")
   void fields() throws Exception {
     Set<String> met = new TreeSet<>();
     for (String line : Files.readAllLines(GOLDEN)) {

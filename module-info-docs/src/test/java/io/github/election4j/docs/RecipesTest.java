@@ -239,7 +239,7 @@ class RecipesTest {
   @ParameterizedTest
   @ValueSource(strings = {"kill -KILL 0", "exit 3"})
   @DisplayName(
-      "If a report of the manual's nightly script is killed or fails, the next leader runs the"
+      "If the report in the manual's nightly script is killed or fails, the next leader runs the"
           + " report again")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU date and setsid")
   void nightlyRepeats(String ending) throws Exception {
@@ -328,8 +328,8 @@ class RecipesTest {
 
   @Test
   @DisplayName(
-      "During the documented steps for enabling TLS, the cluster always has a leader, except"
-          + " while the leader restarts")
+      "While an operator follows the documented steps to enable TLS, the cluster has a leader"
+          + " except during the leader's restart")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh and openssl")
   void switchToTls() throws Exception {
     run(Files.readString(EXAMPLES.resolve("tls/certificates.sh")));
@@ -411,8 +411,8 @@ class RecipesTest {
 
   @Test
   @DisplayName(
-      "All replica manifests in the manual use the same group, so that each manifest can replace"
-          + " another")
+      "All replica manifests in the manual use the same group name, so that the manifests are"
+          + " interchangeable")
   void sameGroup() throws IOException {
     List<String> replicas =
         allManifests().stream()

@@ -14,7 +14,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("An in-memory cluster in the unit test of an application module")
+@DisplayName("An in-memory cluster in an application module's unit test")
 class FailoverTest {
 
   @Test

@@ -85,8 +85,8 @@ class StagedFilesTest {
 
   @Test
   @DisplayName(
-      "The POMs staged for release have no third-party dependencies, except the Spring Boot"
-          + " starter's with scope 'provided'")
+      "The POMs staged for release have no third-party dependencies, except for the Spring Boot"
+          + " starter's 'provided' dependencies")
   void noDependencies() throws IOException {
     Set<String> expecting = new TreeSet<>();
     for (String artifact : artifacts()) {

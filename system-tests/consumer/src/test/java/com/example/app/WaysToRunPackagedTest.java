@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The folder of jars holds the application and what it needs to run, as Maven resolved it. */
-@DisplayName("The packaged application, with the socket transport and with its own transport")
+@DisplayName("A packaged application, run with the socket transport and with a custom transport")
 class WaysToRunPackagedTest {
 
   static final Path TOOLS = Path.of(System.getProperty("java.home"), "bin");

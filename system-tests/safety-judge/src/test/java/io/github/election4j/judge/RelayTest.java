@@ -58,7 +58,8 @@ class RelayTest {
 
   @Test
   @DisplayName(
-      "The test TCP relay buffers the bytes of a stalled direction, and delivers them later")
+      "The test TCP relay buffers bytes while one direction is stalled, and delivers the bytes"
+          + " later")
   void stall() throws IOException {
     outbound.set(Link.Mode.STALLED, Duration.ZERO);
     client.getOutputStream().write(1);
@@ -71,8 +72,8 @@ class RelayTest {
 
   @Test
   @DisplayName(
-      "While the test TCP relay drops traffic, it forwards neither bytes nor the closing of a"
-          + " connection")
+      "While the test TCP relay is dropping traffic, it does not forward data or propagate a"
+          + " connection close")
   void drop() throws IOException {
     outbound.set(Link.Mode.DROPPING, Duration.ZERO);
     client.getOutputStream().write(1);
@@ -83,7 +84,7 @@ class RelayTest {
 
   @Test
   @DisplayName(
-      "Resetting the connections of the test TCP relay disconnects both the client and the server")
+      "Resetting the test TCP relay's connections disconnects both the client and the server")
   void reset() {
     relay.resetConnections();
     assertEnded(client);

@@ -36,7 +36,8 @@ class SafetyCheckerTest {
 
   @Test
   @DisplayName(
-      "The safety checker detects two active leaders, regardless of the order of their reports")
+      "The safety checker detects two active leaders, regardless of the order in which their"
+          + " reports arrive")
   void overlap() {
     active(B, 2, 150, 151, 50);
     active(A, 1, 100, 101, 50);
@@ -46,8 +47,8 @@ class SafetyCheckerTest {
 
   @Test
   @DisplayName(
-      "The safety checker does not report a violation if a process was paused while it sampled"
-          + " its leadership")
+      "The safety checker does not report a violation if a process was paused while checking"
+          + " whether it is the leader")
   void pausedSample() {
     active(A, 1, 100, 900, 50);
     elected(B, 2, 20, "b", "c");
@@ -57,8 +58,8 @@ class SafetyCheckerTest {
 
   @Test
   @DisplayName(
-      "The safety checker detects overlapping leaders of terms 1 and 3, even if the only sample"
-          + " of term 2 spans a pause")
+      "The safety checker detects that the leaders of terms 1 and 3 overlap, even if the only"
+          + " sample from term 2 spans a pause")
   void overlapAcrossTerm() {
     active(A, 1, 200, 201, 1);
     active(B, 2, 100, 900, 1);
@@ -67,7 +68,9 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("The safety checker detects a lease that extends into the next leadership")
+  @DisplayName(
+      "The safety checker detects a lease that is still valid after the next leader has become"
+          + " active")
   void leaseTooLong() {
     leaseIntoNextLeadership("b", "c");
     assertFinds(Kind.LEASE_TOO_LONG);
@@ -75,7 +78,8 @@ class SafetyCheckerTest {
 
   @Test
   @DisplayName(
-      "The safety checker accepts that a leader gives up its lease by voting for its successor")
+      "The safety checker treats a leader's lease as ended once the leader has voted for its"
+          + " successor")
   void leaseEndedByVote() {
     leaseIntoNextLeadership("a", "b");
     assertFinds();
@@ -83,8 +87,8 @@ class SafetyCheckerTest {
 
   @Test
   @DisplayName(
-      "The safety checker accepts that a hand-over ends a lease early, but only for the terms"
-          + " that the hand-over report covers")
+      "The safety checker treats a lease as ended by a hand-over, but only for the terms that the"
+          + " hand-over report covers")
   void leaseEndedByHandOver() {
     leaseIntoNextLeadership("b", "c");
     report(A, new Report.HandOver("g", 1, Long.MAX_VALUE));
@@ -94,7 +98,8 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("The safety checker detects two leaders of one term, even if neither was active")
+  @DisplayName(
+      "The safety checker detects two leaders in the same term, even if neither leader was active")
   void twoLeadersInTerm() {
     elected(A, 1, 100, "a", "c");
     elected(B, 1, 900, "b", "c");
@@ -102,7 +107,8 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("The safety checker detects a member that leads the same term again after a restart")
+  @DisplayName(
+      "The safety checker detects a member that is leader again in the same term after a restart")
   void termLedTwice() {
     active(A, 1, 100, 101, 50);
     active(RESTARTED_A, 1, 1_100, 1_101, 50);
@@ -110,7 +116,7 @@ class SafetyCheckerTest {
   }
 
   @Test
-  @DisplayName("The safety checker detects a term that decreases in a running process")
+  @DisplayName("The safety checker detects a running process whose term decreases")
   void termGoesBack() {
     report(A, new Report.RoleChanged("g", 5));
     report(A, new Report.RoleChanged("g", 4));
@@ -127,8 +133,8 @@ class SafetyCheckerTest {
 
   @Test
   @DisplayName(
-      "The safety checker accepts that a member restarts with a lower term if the higher term may"
-          + " not have been persisted")
+      "The safety checker allows a member to restart with a lower term if the higher term may not"
+          + " have been persisted")
   void unwrittenTermLost() {
     report(A, new Report.RoleChanged("g", 5));
     report(RESTARTED_A, new Report.Started("g", 4));

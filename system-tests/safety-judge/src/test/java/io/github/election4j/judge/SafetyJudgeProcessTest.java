@@ -21,14 +21,16 @@ class SafetyJudgeProcessTest {
 
   @Test
   @DisplayName(
-      "Real processes that each run one election violate no safety rule under random faults")
+      "Real processes that each run one Election instance do not violate any safety rule under"
+          + " random faults")
   void oneElection() throws Exception {
     judge(1);
   }
 
   @Test
   @DisplayName(
-      "Real processes that each run 50 elections violate no safety rule under random faults")
+      "Real processes that each run 50 Election instances do not violate any safety rule under"
+          + " random faults")
   void fiftyElections() throws Exception {
     judge(50);
   }

@@ -96,7 +96,7 @@ class LifecycleTest {
 
   @Test
   @Order(1)
-  @DisplayName("Only a member whose Spring application is ready becomes the leader")
+  @DisplayName("A member cannot become the leader until its Spring application is ready")
   void leadsWhenReady() throws Exception {
     List<Call> starting = List.of(next(STARTUP), next(STARTUP), next(STARTUP));
     try {
@@ -162,7 +162,8 @@ class LifecycleTest {
   @Test
   @Order(4)
   @DisplayName(
-      "A resigning leader waits for its running job, and the next run starts only afterwards")
+      "A resigning leader waits for its running job, and the next run does not start until the"
+          + " running job has finished")
   void resignation() throws Exception {
     Call run = next(JOB);
     ServiceProcess leader = services.get(run.member());
@@ -188,8 +189,8 @@ class LifecycleTest {
   @Test
   @Order(5)
   @DisplayName(
-      "By default, a Spring service finishes a 5 s job run after SIGTERM, and the next run starts"
-          + " only afterwards")
+      "By default, a Spring service that receives SIGTERM finishes a 5 s job run before the next"
+          + " run starts")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void shutdownDuringARun() throws Exception {
     nextRunOn("a").succeed();

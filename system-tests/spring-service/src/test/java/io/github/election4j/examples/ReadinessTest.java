@@ -27,7 +27,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-@DisplayName("The readiness of replicas with the starter and the manual's properties")
+@DisplayName("Replica readiness with the Spring Boot starter, configured as in the manual")
 @Timeout(300)
 class ReadinessTest {
 
@@ -48,8 +48,7 @@ class ReadinessTest {
   }
 
   @Test
-  @DisplayName(
-      "The readiness check of a replica is UP whether the replica is an observer or a voter")
+  @DisplayName("A replica's readiness check is UP whether the replica is an observer or a voter")
   void observer() throws Exception {
     String list = twoFreeAddresses();
     start(list, "0");
@@ -66,15 +65,15 @@ class ReadinessTest {
 
   @Test
   @DisplayName(
-      "The readiness check of a replica is DOWN while the replica waits to bootstrap the cluster")
+      "A replica's readiness check is DOWN while the replica is waiting to bootstrap the cluster")
   void waiting() throws Exception {
     assertChecks(503, start(twoFreeAddresses(), "10m"));
   }
 
   @Test
   @DisplayName(
-      "The readiness check of a replica is UP once the wait for the bootstrap times out, even if"
-          + " a listed replica never answers")
+      "A replica's readiness check is UP once the wait to bootstrap the cluster times out, even if"
+          + " a listed replica never responds")
   void stalled() throws Exception {
     ConfigurableApplicationContext service = start(twoFreeAddresses(), "0");
     await(() -> election(service).namedCounters().byName().get("replica-stalled") == 1);

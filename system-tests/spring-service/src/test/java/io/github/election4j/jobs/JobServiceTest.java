@@ -36,7 +36,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.core.NestedExceptionUtils;
 
-@DisplayName("A Spring service that only runs jobs")
+@DisplayName("A Spring service that does nothing but run jobs")
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class JobServiceTest {
 
@@ -158,7 +158,9 @@ class JobServiceTest {
 
   @ParameterizedTest
   @ValueSource(classes = {Reactive.class, Suspending.class})
-  @DisplayName("A service fails to start if a @LeaderScheduled method is reactive or suspending")
+  @DisplayName(
+      "A Spring service fails to start if a @LeaderScheduled method is reactive or is a Kotlin"
+          + " suspending function")
   void asynchronous(Class<?> jobs) {
     SpringApplicationBuilder application =
         new SpringApplicationBuilder(ElectionAutoConfiguration.class, jobs)

@@ -121,8 +121,8 @@ abstract class ListenerContract {
 
   @Test
   @DisplayName(
-      "A message listener container that is started on a follower stops, so that the leader"
-          + " handles the message")
+      "A message listener container that is started on a follower stops itself, and leaves the"
+          + " message for the leader")
   void startedOnAFollower() throws Exception {
     mayFinish.countDown();
     ConfigurableApplicationContext service = start("election.standalone=true");
@@ -138,7 +138,8 @@ abstract class ListenerContract {
 
   @Test
   @DisplayName(
-      "A message is redelivered if its listener is still running when the grace period expires")
+      "A message is redelivered if the message listener is still handling it when the grace period"
+          + " expires")
   void cutShort() throws Exception {
     ConfigurableApplicationContext service =
         start("election.standalone=true", "election.task-grace=200ms");

@@ -18,8 +18,8 @@ class OrderListenerTest {
 
   @Test
   @DisplayName(
-      "The example message listener keeps running if its member becomes the leader while the"
-          + " listener is rejecting a message")
+      "The example message listener keeps running if the member is elected just as the listener"
+          + " rejects a message as a follower")
   void electedDuringARefusal() {
     try (ManualElection election = new ManualElection("a")) {
       SmartLifecycle container = new ElectingContainer(election);

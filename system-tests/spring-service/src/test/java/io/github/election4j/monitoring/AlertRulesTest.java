@@ -42,7 +42,8 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 @DisplayName(
-    "The Prometheus metrics of a replica that has TLS and a job, and cannot bootstrap its cluster")
+    "The Prometheus metrics of a replica that uses TLS, has a job, and cannot bootstrap its"
+        + " cluster")
 class AlertRulesTest {
 
   private static final Path MANUAL = Path.of(System.getProperty("page")).getParent().getParent();
@@ -103,8 +104,8 @@ class AlertRulesTest {
 
   @Test
   @DisplayName(
-      "The Prometheus scrape contains each metric, label and label value that the alert rules use,"
-          + " with help texts")
+      "The Prometheus scrape contains every metric, label and label value that the alert rules"
+          + " use, and the metrics have help text")
   void rules() throws IOException {
     String rules = Files.readString(MANUAL.resolve("examples/prometheus/alerts.yaml"));
     List<MatchResult> expressions = find("(?m)^ +expr: (.*)$", rules);
@@ -125,7 +126,8 @@ class AlertRulesTest {
 
   @Test
   @DisplayName(
-      "The Prometheus scrape reports that a replica is stalled, and when its certificate expires")
+      "The Prometheus scrape shows that a replica is stalled, and includes the expiry time of the"
+          + " replica's certificate")
   void values() {
     assertEquals(1, value("election_replica_stalled"));
     assertEquals(1, value("election_live"));
@@ -146,7 +148,8 @@ class AlertRulesTest {
   }
 
   @Test
-  @DisplayName("Each meter of the election has a description, and is listed in the manual")
+  @DisplayName(
+      "Each of the starter's Micrometer meters has a description, and is listed in the manual")
   void described() throws IOException {
     String page = page();
     for (Meter meter : service.getBean(MeterRegistry.class).getMeters()) {

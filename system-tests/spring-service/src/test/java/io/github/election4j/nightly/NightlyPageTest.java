@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-@DisplayName("The example service of the manual page 'A nightly job'")
+@DisplayName("The example service on the manual page 'A nightly job'")
 @Timeout(120)
 class NightlyPageTest {
   private static final Path PAGE =
@@ -59,7 +59,7 @@ class NightlyPageTest {
 
   @Test
   @DisplayName(
-      "The example service of the page 'A nightly job' runs its report on request, and shows the"
+      "The example service on the page 'A nightly job' runs its report on request, and shows the"
           + " job's status as documented")
   void works() throws Exception {
     try (ConfigurableApplicationContext service =

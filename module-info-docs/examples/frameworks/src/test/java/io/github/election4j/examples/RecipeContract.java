@@ -93,8 +93,8 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "A framework example with an HTTP server passes its health probes, and finishes its running"
-          + " job after SIGTERM")
+      "The manual's framework example with an HTTP server passes its health probes, and finishes a"
+          + " running job after SIGTERM")
   void withAServer() throws Exception {
     // With these values the member would not lead, and its job would be interrupted.
     start("election.members=%s,b=127.0.0.1:%d\nelection.task-grace=1s".formatted(member, httpPort));
@@ -110,7 +110,7 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "A framework example started as a replica runs its job once it leads, and by default"
+      "When started as a replica, the manual's framework example runs its job as leader, and"
           + " finishes the job after SIGTERM")
   void replicaWithoutTaskGrace() throws Exception {
     String replicas = address + "," + peerAddress;
@@ -131,8 +131,8 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "In a framework example, a job that is interrupted by a hand-over does not leave a row in"
-          + " the database")
+      "In the manual's framework example, a job that is interrupted by a hand-over does not leave"
+          + " a row in the database")
   void interruptedJob() throws Exception {
     variables.put("ELECTION_TASK_GRACE", "200ms");
     start("");
@@ -157,8 +157,8 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "In a framework example, an environment variable replaces the file's list of members, and"
-          + " eligible=false is honoured")
+      "In the manual's framework example, an environment variable overrides the file's member"
+          + " list, and eligible=false is honoured")
   void ineligible() throws Exception {
     start(
         "election.members[0]=%s\nelection.members[1]=b=127.0.0.1:%d\nelection.eligible=false"
@@ -171,7 +171,7 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "A framework example never starts a single-member cluster if the file lists one member but"
+      "The manual's framework example never starts alone if the file lists one member but"
           + " environment variables list two")
   void textBelowAList() throws Exception {
     variables.remove("ELECTION_MEMBERS");
@@ -183,8 +183,8 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "A framework example fails to start if one file sets the members both as a string and as a"
-          + " different indexed list")
+      "The manual's framework example fails to start if one file sets the members both as a string"
+          + " and as a different indexed list")
   void textBesideAList() throws Exception {
     variables.remove("ELECTION_MEMBERS");
     start(
@@ -195,8 +195,8 @@ abstract class RecipeContract {
 
   @Test
   @DisplayName(
-      "A framework example fails to start with a misspelt property or environment variable, or"
-          + " with a gap in an indexed list")
+      "The manual's framework example fails to start if a property or variable is misspelt, or an"
+          + " indexed list has a gap")
   void refusals() throws Exception {
     variables.remove("ELECTION_MEMBERS");
     variables.put("ELECTION_LEESE", "1s");

@@ -59,8 +59,8 @@ class ProcessesTest {
 
   @Test
   @DisplayName(
-      "When an example program that leads over the HTTP transport is killed with SIGKILL, another"
-          + " member takes over")
+      "With the HTTP example transport, another member takes over when the leader's process is"
+          + " killed with SIGKILL")
   void http() throws Exception {
     start(Consumer.class, "examples.http", "localhost:%d", true);
     try (Election voter = voter("http")) {
@@ -72,7 +72,7 @@ class ProcessesTest {
 
   @Test
   @DisplayName(
-      "When an example program that leads over UDP receives SIGTERM, it shuts down cleanly and"
+      "With the UDP example transport, a leader that receives SIGTERM shuts down cleanly, and"
           + " another member takes over")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void udp() throws Exception {

@@ -38,8 +38,7 @@ class ProgramsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @Test
-  @DisplayName(
-      "The consumer example processes each message once, even if the leader hands over meanwhile")
+  @DisplayName("The consumer example processes each message once, even across a hand-over")
   void consumer() throws Exception {
     int count = 1_000;
     BlockingQueue<String> messages = new LinkedBlockingQueue<>();

@@ -47,8 +47,8 @@ class ShardsTest {
 
   @Test
   @DisplayName(
-      "The shards example distributes shards across machines while a machine is replaced and"
-          + " shards are added and retired")
+      "The shards example keeps shards distributed across machines when a machine is replaced, and"
+          + " when shards are added or retired")
   void life() throws IOException {
     List<Member> all = members();
     machines.set(all.subList(0, 3));

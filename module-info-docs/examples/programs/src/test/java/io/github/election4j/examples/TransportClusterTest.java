@@ -207,8 +207,8 @@ class TransportClusterTest {
 
   @Test
   @DisplayName(
-      "With an example transport, replacing the replicas one by one does not repeat a job that"
-          + " has finished")
+      "With an example transport, replacing the replicas one by one does not cause a finished job"
+          + " run to be repeated")
   void handOvers() {
     Schedule nightly = nightly();
     AtomicInteger runs = new AtomicInteger();
@@ -229,7 +229,7 @@ class TransportClusterTest {
 
   @Test
   @DisplayName(
-      "With an example transport, a job run that was lost in the leader's crash is repeated in a"
+      "With an example transport, a job run that was lost when the leader crashed is repeated in a"
           + " later term")
   void crash() {
     Schedule nightly = nightly();
@@ -276,8 +276,8 @@ class TransportClusterTest {
 
   @Test
   @DisplayName(
-      "With an example transport, 20 elections share one address, and closing one election does"
-          + " not affect the others")
+      "With an example transport, 20 groups share one address, and closing one group does not"
+          + " affect the others")
   void manyElections() throws Exception {
     List<List<Election>> groups =
         IntStream.range(0, 20).mapToObj(group -> startPersistent("shard-" + group)).toList();

@@ -101,8 +101,8 @@ class WorkerTest {
 
   @Test
   @DisplayName(
-      "The PostgreSQL example keeps sending outbox messages while a long report job locks its row"
-          + " in the fencing table")
+      "The PostgreSQL example keeps sending outbox messages while a long report job holds a row"
+          + " lock in the fencing table")
   void longReport() throws Exception {
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
       trial.start();
@@ -115,7 +115,7 @@ class WorkerTest {
 
   @Test
   @DisplayName(
-      "The PostgreSQL example switches to another leader if the database denies the current"
+      "The PostgreSQL example switches to another leader if the database rejects the current"
           + " leader's login")
   void lockedOut() throws Exception {
     try (Trial trial = new Trial(server, Kind.REPLICAS, folder)) {
@@ -195,7 +195,7 @@ class WorkerTest {
 
   @Test
   @DisplayName(
-      "A worker process of the PostgreSQL example exits with status 1 when its member has failed")
+      "A worker process in the PostgreSQL example exits with status 1 when its member fails")
   void failedMember() throws Exception {
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
       trial.start();
