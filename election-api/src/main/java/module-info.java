@@ -23,12 +23,15 @@
  * <p>This module finds the engine, the transports and the monitoring plug-ins with {@link
  * java.util.ServiceLoader}. It searches the context class loader of the thread that calls {@link
  * io.github.election4j.ElectionBuilder#start()}. It also searches its own module layer or, on the
- * class path, its own class loader. No library module has a {@code requires} clause for a provider module. Therefore list the provider modules in {@code --add-modules} when you link an image with {@code jlink}, and whenever the program's own module descriptor does not require them.
+ * class path, its own class loader. No library module has a {@code requires} clause for a provider
+ * module. Therefore list the provider modules in {@code --add-modules} when you link an image with
+ * {@code jlink}, and whenever the program's own module descriptor does not require them.
  *
  * <ul>
  *   <li>An engine: {@code io.github.election4j.core} (artifact {@code election-core}). Exactly one
  *       must be found.
- *   <li>A transport: {@code io.github.election4j.transport.socket} or another transport module. The builder uses, in order of preference, the instance that the program supplied, the transport
+ *   <li>A transport: {@code io.github.election4j.transport.socket} or another transport module. The
+ *       builder uses, in order of preference, the instance that the program supplied, the transport
  *       with the configured name, or the only transport found. {@code inmemory} is considered only
  *       if there is no other transport. If the builder cannot choose, the error message lists the
  *       transports that were found and their locations. A broken provider does not prevent the
@@ -45,8 +48,9 @@
  * changes are logged at INFO, problems that need an operator at WARNING, and everything else at
  * DEBUG.
  *
- * <p>The library reads no environment variables, and no system properties other than those that configure the JDK's address cache. The only exception is {@code io.github.election4j.kubernetes}, which reads
- * the variables and properties that locate the API server.
+ * <p>The library reads no environment variables, and no system properties other than those that
+ * configure the JDK's address cache. The only exception is {@code io.github.election4j.kubernetes},
+ * which reads the variables and properties that locate the API server.
  *
  * @uses io.github.election4j.spi.ElectionObserverProvider monitors each member; any number
  * @uses io.github.election4j.spi.PodSource lists the pods of replicas on Kubernetes; at most one

@@ -9,7 +9,9 @@ package io.github.election4j;
  *
  * <p>A candidate is elected as soon as it has enough votes. However, voters may still be committed
  * to the previous leader's lease, which means that they do not help any other member become active
- * until the lease duration has passed. {@link #WHEN_EXCLUSIVE} waits for these commitments to expire, and is the recommended choice. {@link #WHEN_ELECTED} avoids the wait, but is safe only if every system that the leader writes to rejects an old term.
+ * until the lease duration has passed. {@link #WHEN_EXCLUSIVE} waits for these commitments to
+ * expire, and is the recommended choice. {@link #WHEN_ELECTED} avoids the wait, but is safe only if
+ * every system that the leader writes to rejects an old term.
  *
  * @since 0.1
  */

@@ -81,7 +81,8 @@ public final class ConfigurationException extends ElectionException {
     /**
      * Describes the error in one sentence: what was wrong, what was expected, and what to do.
      *
-     * @param nameOf maps a setting's name in the builder to the name that is shown to the user; not null
+     * @param nameOf maps a setting's name in the builder to the name that is shown to the user; not
+     *     null
      * @return the sentence
      */
     public String toText(UnaryOperator<String> nameOf) {
@@ -95,9 +96,7 @@ public final class ConfigurationException extends ElectionException {
           .replaceAll(other -> Matcher.quoteReplacement(nameOf.apply(other.group(1))));
     }
 
-    /**
-     * Describes the error in one sentence, using the builder's setting names.
-     */
+    /** Describes the error in one sentence, using the builder's setting names. */
     @Override
     public String toString() {
       return toText(UnaryOperator.identity());

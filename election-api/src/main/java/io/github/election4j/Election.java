@@ -54,7 +54,9 @@ import java.util.function.Supplier;
  * </ul>
  *
  * <p><b>Elected and active.</b> The member that wins an election is the leader: {@link #leader()},
- * {@link #awaitLeader} and {@link ElectionEvent.LeaderElected} refer to the elected leader. The leader does not start its work until it is <em>active</em>, that is, until no other member can be active. {@link #isLeader()}, {@link Leadership#isValid()}, tasks and {@link
+ * {@link #awaitLeader} and {@link ElectionEvent.LeaderElected} refer to the elected leader. The
+ * leader does not start its work until it is <em>active</em>, that is, until no other member can be
+ * active. {@link #isLeader()}, {@link Leadership#isValid()}, tasks and {@link
  * ElectionEvent.LeadershipGained} refer to the active leader. {@link Activation} determines when an
  * elected member becomes active.
  *
@@ -63,8 +65,9 @@ import java.util.function.Supplier;
  * timeout}, and do not wait if it is zero or negative. The library holds no lock while a task, a
  * listener or a transport runs.
  *
- * <p><b>Limit.</b> A process can have at most 65,535 open {@code Election} instances. An attempt to start more throws {@link ElectionException}. An instance counts toward the limit until it is closed and its
- * threads have ended.
+ * <p><b>Limit.</b> A process can have at most 65,535 open {@code Election} instances. An attempt to
+ * start more throws {@link ElectionException}. An instance counts toward the limit until it is
+ * closed and its threads have ended.
  *
  * <p><b>Null.</b> No argument may be null; a null argument causes a {@link NullPointerException}
  * with the name of the parameter. No method returns null.
@@ -129,11 +132,12 @@ public interface Election extends AutoCloseable {
    * </ul>
    *
    * <p>You can use the builder's methods to change or add settings afterwards. {@link
-   * ElectionBuilder#start()} reads the transport's keys, such as {@code bind} and {@code
-   * tls-cert}, and reports all errors together, each with its key and value.
+   * ElectionBuilder#start()} reads the transport's keys, such as {@code bind} and {@code tls-cert},
+   * and reports all errors together, each with its key and value.
    *
-   * <p>The {@linkplain io.github.election4j package documentation} describes the rules for key spelling, lists, comments and paths. In a properties file, do not repeat a key, because
-   * {@link java.util.Properties} keeps only the last value.
+   * <p>The {@linkplain io.github.election4j package documentation} describes the rules for key
+   * spelling, lists, comments and paths. In a properties file, do not repeat a key, because {@link
+   * java.util.Properties} keeps only the last value.
    *
    * @param properties the settings, for example {@link java.util.Properties} or the environment;
    *     the map is copied. A value may be a list, a nested map, or any other object, which is read
@@ -150,11 +154,12 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns a builder that is configured from a source whose keys cannot be enumerated. This method
-   * looks up the usual spellings of each key and uses the first spelling that has a value. In all other respects, this method behaves like {@link #builderFrom(Map, String)}. Prefer the map variant where
-   * possible, because <b>this method cannot detect a misspelt key</b>.
+   * looks up the usual spellings of each key and uses the first spelling that has a value. In all
+   * other respects, this method behaves like {@link #builderFrom(Map, String)}. Prefer the map
+   * variant where possible, because <b>this method cannot detect a misspelt key</b>.
    *
-   * <p>If a properties file starts with a byte-order mark, this method does not find the file's first key,
-   * because {@link java.util.Properties} keeps the mark in that key.
+   * <p>If a properties file starts with a byte-order mark, this method does not find the file's
+   * first key, because {@link java.util.Properties} keeps the mark in that key.
    *
    * {@snippet :
    * Election election = Election.builderFrom(key -> System.getProperty("election." + key)).start();
@@ -189,18 +194,20 @@ public interface Election extends AutoCloseable {
    *       grace period}, which defaults to 15 s for scheduled jobs.
    *   <li>If the lease is lost, the run is interrupted immediately.
    *   <li>The next leader logs a warning for each run that was interrupted or whose process
-   *       crashed. That leader repeats the run only if the schedule uses {@link Schedule#atLeastOnceWithin}.
+   *       crashed. That leader repeats the run only if the schedule uses {@link
+   *       Schedule#atLeastOnceWithin}.
    *   <li>If a run throws, the exception is logged at ERROR and counted in {@link #tasks()}, and
    *       the schedule continues. If the function that computes the ticks throws, that function is
    *       called again after a delay.
-   *   <li>A run is considered <em>stuck</em> once it has been running for at least 20 s, for longer than the job's period, and for five times as long as the job's longest earlier run. The member then logs one warning, and
-   *       reports the job in {@link #health()}.
+   *   <li>A run is considered <em>stuck</em> once it has been running for at least 20 s, for longer
+   *       than the job's period, and for five times as long as the job's longest earlier run. The
+   *       member then logs one warning, and reports the job in {@link #health()}.
    * </ul>
    *
-   * <p>The members keep an in-memory record of each job, and {@link #jobs()} returns these records. A run
-   * starts only after a majority of the voters has recorded the run's tick. Therefore, as long as a
-   * majority of the voters retains these records, a tick starts at most once, and no tick is lost
-   * without a warning. Use {@link ScheduledRun#scheduledTime()} as an idempotency key if a
+   * <p>The members keep an in-memory record of each job, and {@link #jobs()} returns these records.
+   * A run starts only after a majority of the voters has recorded the run's tick. Therefore, as
+   * long as a majority of the voters retains these records, a tick starts at most once, and no tick
+   * is lost without a warning. Use {@link ScheduledRun#scheduledTime()} as an idempotency key if a
    * duplicate run would do harm even after a restart of all members. Members with a state directory
    * also save their records, so that a finished run is remembered after such a restart.
    *
@@ -209,7 +216,8 @@ public interface Election extends AutoCloseable {
    *     scheduled jobs
    * @param schedule when the job runs
    * @param job the code to execute in each run
-   * @return the registration. Closing the registration cancels the schedule and interrupts a run in progress
+   * @return the registration. Closing the registration cancels the schedule and interrupts a run in
+   *     progress
    * @throws IllegalArgumentException if the name is invalid or in use, or the schedule is invalid
    * @throws IllegalStateException if this member is closed or has failed
    */
@@ -228,14 +236,16 @@ public interface Election extends AutoCloseable {
    * earlier run has ended. Tasks of different registrations run in parallel.
    *
    * <p>When the leadership is lost, {@link Leadership#isValid()} first becomes false, then the task
-   * is interrupted, and finally {@link ElectionEvent.LeadershipLost} is delivered. In a hand-over, the leader waits up to the task grace period for all tasks to end, and then releases the lease.
+   * is interrupted, and finally {@link ElectionEvent.LeadershipLost} is delivered. In a hand-over,
+   * the leader waits up to the task grace period for all tasks to end, and then releases the lease.
    * Use {@link #runJobIfLeader} for work that a hand-over should not interrupt.
    *
    * <p>If the task returns or throws on its own, the member remains the leader, and the task does
    * not run again in the same term. To recover from exceptions, register the task with a
    * {@linkplain #whileLeader(LeadershipTask, OnFailure) failure policy}.
    *
-   * <p>Each run inherits the calling thread's context class loader and inheritable thread locals, as captured by this call.
+   * <p>Each run inherits the calling thread's context class loader and inheritable thread locals,
+   * as captured by this call.
    *
    * @param task the task to run on the leader
    * @return the registration. Closing it prevents further runs and interrupts the current run,
@@ -248,10 +258,10 @@ public interface Election extends AutoCloseable {
   /**
    * Runs a task whenever this member is the active leader, like {@link
    * #whileLeader(LeadershipTask)}, and applies a policy to failed runs. A run fails if it throws an
-   * exception while this member is still the leader and the registration is open. Each failure is logged with
-   * its stack trace and counted in {@link #tasks()}. An exception thrown after the leadership or
-   * the registration has ended does not count as a failure, because the interrupt itself can cause
-   * I/O operations to throw.
+   * exception while this member is still the leader and the registration is open. Each failure is
+   * logged with its stack trace and counted in {@link #tasks()}. An exception thrown after the
+   * leadership or the registration has ended does not count as a failure, because the interrupt
+   * itself can cause I/O operations to throw.
    *
    * @param task the task to run on the leader
    * @param onFailure whether to run the task again or to give up the leadership
@@ -278,32 +288,35 @@ public interface Election extends AutoCloseable {
    *
    * <p><b>During a hand-over,</b> no new job starts, and the next leader waits for the running
    * jobs. A job is interrupted only after nine tenths of the {@linkplain ElectionBuilder#taskGrace
-   * task grace period}, so choose a grace period that is longer than your longest job. A job
-   * can call {@link Leadership#isHandingOver()} to find out that it should finish soon. If the job
-   * runs inside a task, the task's interrupt is deferred in the same way. <b>If the lease is
-   * lost,</b> even during a hand-over, the job is interrupted immediately.
+   * task grace period}, so choose a grace period that is longer than your longest job. A job can
+   * call {@link Leadership#isHandingOver()} to find out that it should finish soon. If the job runs
+   * inside a task, the task's interrupt is deferred in the same way. <b>If the lease is lost,</b>
+   * even during a hand-over, the job is interrupted immediately.
    *
    * <p>A job counts as <em>interrupted</em> if its thread was interrupted for one of these reasons,
-   * if it ends after the lease has ended, or if {@link Leadership#isValid()} returned false to the job, in which case the job has presumably stopped early. An interrupted job is not a failure. It is
-   * logged, counted in {@link #runsCutShort()} and reported to the caller with a {@link
+   * if it ends after the lease has ended, or if {@link Leadership#isValid()} returned false to the
+   * job, in which case the job has presumably stopped early. An interrupted job is not a failure.
+   * It is logged, counted in {@link #runsCutShort()} and reported to the caller with a {@link
    * JobCutShortException}, and no member repeats it. {@link #isLeader()} also returns false during
    * a hand-over, but a job that stops for that reason counts as finished. Closing the registration
-   * of an enclosing task interrupts the job immediately, so close the {@code Election} before the registration.
+   * of an enclosing task interrupts the job immediately, so close the {@code Election} before the
+   * registration.
    *
-   * <p><b>If {@code name} is the name of a {@linkplain #schedule scheduled job},</b> the call counts as a manual run of the scheduled job. The call returns false if the scheduled job is running, or if its tick is
-   * due and about to start. Otherwise the manual run uses the scheduled job's grace period,
-   * delays the next scheduled run, and appears in {@link #jobs()}.
+   * <p><b>If {@code name} is the name of a {@linkplain #schedule scheduled job},</b> the call
+   * counts as a manual run of the scheduled job. The call returns false if the scheduled job is
+   * running, or if its tick is due and about to start. Otherwise the manual run uses the scheduled
+   * job's grace period, delays the next scheduled run, and appears in {@link #jobs()}.
    *
-   * <p>Calls with any other name may run concurrently. A nested call is part of the enclosing job, so it
-   * runs even during a hand-over. The library never interrupts the thread on behalf of this job
-   * after the call has returned. The call clears the library's interrupt, unless the interrupt is
-   * also meant for an enclosing task or job. An interrupt from another source is preserved, unless
-   * it arrives after the library's interrupt. Blocks only while the job runs.
+   * <p>Calls with any other name may run concurrently. A nested call is part of the enclosing job,
+   * so it runs even during a hand-over. The library never interrupts the thread on behalf of this
+   * job after the call has returned. The call clears the library's interrupt, unless the interrupt
+   * is also meant for an enclosing task or job. An interrupt from another source is preserved,
+   * unless it arrives after the library's interrupt. Blocks only while the job runs.
    *
    * @param name identifies the job in the log; use the same name for every run of the job. After a
    *     failure, {@link TaskStatus#failing()} is true until a job of that name succeeds
-   * @param job the job to run on the leader. Begin and commit any transaction inside the job, because a
-   *     hand-over does not wait for code that runs after this call
+   * @param job the job to run on the leader. Begin and commit any transaction inside the job,
+   *     because a hand-over does not wait for code that runs after this call
    * @return true if the job has finished; false if it was not started, which is always the case
    *     after {@link #close()}
    * @throws JobCutShortException if the job was interrupted, as defined above
@@ -362,14 +375,16 @@ public interface Election extends AutoCloseable {
    * one failover. Tasks and listeners that are still running when the time limit expires are
    * interrupted, logged and abandoned.
    *
-   * <p>The method also waits until the shutdown messages have been logged. A blocked
-   * logger adds at most 100 ms to the time limit, or 500 ms while the JVM is shutting down, and
-   * does not delay the hand-over.
+   * <p>The method also waits until the shutdown messages have been logged. A blocked logger adds at
+   * most 100 ms to the time limit, or 500 ms while the JVM is shutting down, and does not delay the
+   * hand-over.
    *
-   * <p>This method is idempotent and never throws. A second call waits for the first call, within the same time limit. This method may be called at any time, even while the member is starting or
-   * campaigning. When called from a listener, the method does not wait for that listener to return. When called from a task, the method does not block at all, and the member stops once the task has returned.
-   * If the calling thread is interrupted, the method continues within its time limit and restores
-   * the interrupt status.
+   * <p>This method is idempotent and never throws. A second call waits for the first call, within
+   * the same time limit. This method may be called at any time, even while the member is starting
+   * or campaigning. When called from a listener, the method does not wait for that listener to
+   * return. When called from a task, the method does not block at all, and the member stops once
+   * the task has returned. If the calling thread is interrupted, the method continues within its
+   * time limit and restores the interrupt status.
    */
   @Override
   void close();
@@ -383,7 +398,8 @@ public interface Election extends AutoCloseable {
   Optional<Leader> leader();
 
   /**
-   * Blocks until this member knows who the leader is. Returns immediately if a leader is already known.
+   * Blocks until this member knows who the leader is. Returns immediately if a leader is already
+   * known.
    *
    * @param timeout the maximum time to wait
    * @return the leader, as returned by {@link #leader()}
@@ -404,11 +420,11 @@ public interface Election extends AutoCloseable {
   ElectionStatus status();
 
   /**
-   * Returns the cluster's scheduled jobs, with their next ticks and their latest runs. This
-   * method works on every member, even on a member that has no jobs itself, because the leader
-   * sends its records to all members. The records may be about a second old. A job that is no
-   * longer scheduled on any member is removed no later than one day after the job's next tick was due. Never
-   * blocks or throws, even after {@link #close()}.
+   * Returns the cluster's scheduled jobs, with their next ticks and their latest runs. This method
+   * works on every member, even on a member that has no jobs itself, because the leader sends its
+   * records to all members. The records may be about a second old. A job that is no longer
+   * scheduled on any member is removed no later than one day after the job's next tick was due.
+   * Never blocks or throws, even after {@link #close()}.
    *
    * @return the jobs, sorted by name; unmodifiable
    */
@@ -417,8 +433,8 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns the status of this member's tasks, including whether any task has failed or is
-   * hanging. Never blocks or throws, even after {@link #close()}.
+   * Returns the status of this member's tasks, including whether any task has failed or is hanging.
+   * Never blocks or throws, even after {@link #close()}.
    *
    * @return the status of the tasks
    */
@@ -429,8 +445,8 @@ public interface Election extends AutoCloseable {
   /**
    * Adds a listener for all subsequent events. The listener receives the events on its own virtual
    * thread, one at a time and in the order in which they happened. This method does not block. If a
-   * listener must not miss the first event, add the listener to the {@linkplain ElectionBuilder#listener
-   * builder} instead.
+   * listener must not miss the first event, add the listener to the {@linkplain
+   * ElectionBuilder#listener builder} instead.
    *
    * @param listener receives later events
    * @return the registration. Closing it removes the listener, so that no further event is
@@ -440,8 +456,9 @@ public interface Election extends AutoCloseable {
   Registration addListener(ElectionListener listener);
 
   /**
-   * Runs a task in a single term: the current term if this member is the active leader, or otherwise the next term in which this member becomes active. The task is not run again once it has
-   * started, even if it does not finish. In all other respects this method behaves like {@link
+   * Runs a task in a single term: the current term if this member is the active leader, or
+   * otherwise the next term in which this member becomes active. The task is not run again once it
+   * has started, even if it does not finish. In all other respects this method behaves like {@link
    * #whileLeader}.
    *
    * @param task the task to run on the leader
@@ -486,9 +503,9 @@ public interface Election extends AutoCloseable {
    * known.
    *
    * <p>This member first stops being active, interrupts its tasks, and waits for them for at most
-   * the task grace period. This member then releases its lease and asks the best successor to take over,
-   * which takes two messages. Successors are ranked by the following criteria, in this order: the
-   * highest priority, a round-trip time that the configured lease tolerates, the most recent
+   * the task grace period. This member then releases its lease and asks the best successor to take
+   * over, which takes two messages. Successors are ranked by the following criteria, in this order:
+   * the highest priority, a round-trip time that the configured lease tolerates, the most recent
    * contact, and the shortest round-trip time. If the successor does not respond, this member asks
    * another member.
    *
@@ -516,7 +533,9 @@ public interface Election extends AutoCloseable {
 
   /**
    * Gives up the leadership and hands over to the given member, as {@link #resign} does. Blocks. If
-   * it is known in advance that the successor cannot take over, this member remains the leader. If the given successor is this member itself, the method does nothing and returns this member as the leader.
+   * it is known in advance that the successor cannot take over, this member remains the leader. If
+   * the given successor is this member itself, the method does nothing and returns this member as
+   * the leader.
    *
    * <p>When called from a task, this method returns early, as {@link #resign} does.
    *
@@ -548,8 +567,9 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns how many calls to {@link #runJobIfLeader} and {@link #runIfLeader} have been interrupted since the member started because the leadership ended. Never blocks or throws, even after {@link
-   * #close()}.
+   * Returns how many calls to {@link #runJobIfLeader} and {@link #runIfLeader} have been
+   * interrupted since the member started because the leadership ended. Never blocks or throws, even
+   * after {@link #close()}.
    *
    * @return the number of interrupted runs
    */
@@ -559,8 +579,9 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns the heartbeat interval and timeouts that this member currently uses. They are longer
-   * than the configured values while this member, or the leader that it follows, has {@linkplain ElectionBuilder#stretchUpTo(Duration) lengthened} the timeouts in response to delays. This method is a
-   * volatile read that never blocks or throws, even after {@link #close()}.
+   * than the configured values while this member, or the leader that it follows, has {@linkplain
+   * ElectionBuilder#stretchUpTo(Duration) lengthened} the timeouts in response to delays. This
+   * method is a volatile read that never blocks or throws, even after {@link #close()}.
    *
    * @return the heartbeat interval and timeouts in effect
    */
@@ -577,7 +598,8 @@ public interface Election extends AutoCloseable {
    * <p>{@link ElectionEvent.MembersConfirmed} reports each confirmed step. A timeout, an interrupt
    * or the loss of leadership ends the call early, but does not undo any step. The exception's
    * message and {@link #status()} report which configuration is in effect. The leader keeps working
-   * on the change until a different change is requested. You can safely repeat the call on the current leader.
+   * on the change until a different change is requested. You can safely repeat the call on the
+   * current leader.
    *
    * @param members the complete new list of members, in any order, including this member if it is
    *     to stay
@@ -619,9 +641,11 @@ public interface Election extends AutoCloseable {
    * does. If the supplier throws or returns an invalid list, the leader logs a warning, changes
    * nothing and calls the supplier again. This method does not block.
    *
-   * <p>If several groups in one process synchronize their members at the same address, at most eight
-   * groups change at a time. If the supplier of such a group does not give any member a priority above the default, {@link Member#rankedFor} assigns the priorities when the group's members change. A
-   * witness remains a witness, and a priority higher than the number of members is kept.
+   * <p>If several groups in one process synchronize their members at the same address, at most
+   * eight groups change at a time. If the supplier of such a group does not give any member a
+   * priority above the default, {@link Member#rankedFor} assigns the priorities when the group's
+   * members change. A witness remains a witness, and a priority higher than the number of members
+   * is kept.
    *
    * @param members supplies the members; called on a virtual thread with the caller's context class
    *     loader and inheritable thread locals, and may block
@@ -633,10 +657,11 @@ public interface Election extends AutoCloseable {
   Registration syncMembers(Supplier<List<Member>> members, Duration every);
 
   /**
-   * Makes this member forget the leader and wait for an election, as it does at startup. The
-   * member keeps its term, its vote, its lease commitments and its list of members. If this member
-   * is the leader, it stops leading without a hand-over, so the other members have to wait until
-   * its lease has expired; prefer {@link #resign}. This method does not wait for the election, and blocks for at most one disk write.
+   * Makes this member forget the leader and wait for an election, as it does at startup. The member
+   * keeps its term, its vote, its lease commitments and its list of members. If this member is the
+   * leader, it stops leading without a hand-over, so the other members have to wait until its lease
+   * has expired; prefer {@link #resign}. This method does not wait for the election, and blocks for
+   * at most one disk write.
    *
    * @throws IllegalStateException if this member is closed or has failed
    */
@@ -659,8 +684,8 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Closes many members in parallel, as if by calling {@link #close()} on each. Blocks until all members are
-   * closed, for at most the longest of their close timeouts.
+   * Closes many members in parallel, as if by calling {@link #close()} on each. Blocks until all
+   * members are closed, for at most the longest of their close timeouts.
    *
    * @param elections the members to close
    */
@@ -677,8 +702,9 @@ public interface Election extends AutoCloseable {
   default void beginClose() {}
 
   /**
-   * Returns the groups whose state is stored in a state directory, whether or not an {@code Election} is currently open for them. Blocks for disk I/O. A group that is not in the result has no stored state, so it
-   * starts from scratch.
+   * Returns the groups whose state is stored in a state directory, whether or not an {@code
+   * Election} is currently open for them. Blocks for disk I/O. A group that is not in the result
+   * has no stored state, so it starts from scratch.
    *
    * @param stateDirectory as given to {@link ElectionBuilder#stateDirectory}
    * @return the groups, sorted; empty if the directory holds no state; unmodifiable
@@ -690,12 +716,15 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Removes the records of obsolete groups from a state directory, and frees their disk space. Other groups in this process may continue to use the directory during the call. Blocks for
-   * a few fsyncs, regardless of the number of groups. The removal is atomic: after a crash, either
+   * Removes the records of obsolete groups from a state directory, and frees their disk space.
+   * Other groups in this process may continue to use the directory during the call. Blocks for a
+   * few fsyncs, regardless of the number of groups. The removal is atomic: after a crash, either
    * all of the records are gone or none of them.
    *
-   * <p>Close a group on all members before you retire the group on any member, and retire the group on all members before you reuse the group name. A member on which the group was retired has forgotten its
-   * votes. Members that still have their records therefore treat that member as if it had lost its disk, and do not count its vote.
+   * <p>Close a group on all members before you retire the group on any member, and retire the group
+   * on all members before you reuse the group name. A member on which the group was retired has
+   * forgotten its votes. Members that still have their records therefore treat that member as if it
+   * had lost its disk, and do not count its vote.
    *
    * <p><b>Fencing tokens.</b> If the name of a retired group is reused, the terms start again at 1.
    * A resource that remembers the highest fencing token then rejects the new leader, and would
@@ -711,8 +740,8 @@ public interface Election extends AutoCloseable {
    * @return the groups whose records were removed, sorted; unmodifiable
    * @throws ElectionException if one of the groups is open, another process is using the directory,
    *     or the directory holds no state; in these cases nothing is removed. Also thrown if the disk
-   *     fails, in which case the records may be gone, and the other groups that use the directory fail
-   *     at their next write
+   *     fails, in which case the records may be gone, and the other groups that use the directory
+   *     fail at their next write
    */
   static List<String> retire(Path stateDirectory, Collection<String> groups) {
     Set<String> distinct = Set.copyOf(Objects.requireNonNull(groups, "groups"));
@@ -731,7 +760,8 @@ public interface Election extends AutoCloseable {
    * Runs a task on the calling thread if this member is the active leader, and otherwise returns
    * immediately. Calls may be concurrent and nested. Blocks only while the task runs.
    *
-   * <p>The run is treated like any other task: a hand-over and {@link #close()} wait up to the task grace period for the run to end, and {@link #resign} and {@code close()} behave as they do when
+   * <p>The run is treated like any other task: a hand-over and {@link #close()} wait up to the task
+   * grace period for the run to end, and {@link #resign} and {@code close()} behave as they do when
    * called from a task. When the leadership ends, the library interrupts the calling thread, but
    * never after this method has returned. This method clears the library's interrupt, and returns
    * true if the task ends with the resulting {@link InterruptedException}. An interrupt from

@@ -39,7 +39,8 @@ import java.util.function.UnaryOperator;
  * cluster the same settings. The initial members of a cluster must have the same list of members.
  *
  * <p>{@link #start()} validates all settings and reports all errors together. Only a null argument
- * is rejected immediately, with a {@link NullPointerException} whose message is the parameter's name. A builder is not thread-safe. A builder can be reused after {@code start()}.
+ * is rejected immediately, with a {@link NullPointerException} whose message is the parameter's
+ * name. A builder is not thread-safe. A builder can be reused after {@code start()}.
  *
  * @since 0.1
  */
@@ -86,8 +87,10 @@ public final class ElectionBuilder {
    * Election#updateMembers} and {@link Election#syncMembers} are rejected.
    *
    * <p>At most one leader is active, <b>provided that the replica list contains every running
-   * process.</b> The list may be out of date by up to the {@linkplain #replicaStaleness staleness} setting. A cluster is bootstrapped only when every listed process has responded and has been running for at least the staleness period. The same condition applies after most voters have crashed
-   * at the same time.
+   * process.</b> The list may be out of date by up to the {@linkplain #replicaStaleness staleness}
+   * setting. A cluster is bootstrapped only when every listed process has responded and has been
+   * running for at least the staleness period. The same condition applies after most voters have
+   * crashed at the same time.
    *
    * <p>On Kubernetes, prefer a list of pods. The staleness of such a list is zero, so the first
    * leader is elected within seconds. A list of pods requires the artifact {@code
@@ -123,7 +126,8 @@ public final class ElectionBuilder {
    * a supplier.
    *
    * @param addresses returns the addresses of all running replicas, spelled the same on every
-   *     replica. The supplier is called about once a second on a virtual thread while this member is the leader or has no known leader, and once by {@link #start()} unless {@link
+   *     replica. The supplier is called about once a second on a virtual thread while this member
+   *     is the leader or has no known leader, and once by {@link #start()} unless {@link
    *     #replicaAddress} is set. The supplier may block. If the supplier throws or returns an empty
    *     collection, the call has no effect
    * @return this builder
@@ -174,9 +178,11 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Stores the term, the vote and the configuration in a directory. This state is fsynced before each reply that depends on it. The directory belongs to this member permanently; never copy the directory or restore it from a backup. A member that has lost its directory cannot vote until it is removed
-   * from the cluster and added again, for example with {@code election members replace}. The member
-   * can keep its id.
+   * Stores the term, the vote and the configuration in a directory. This state is fsynced before
+   * each reply that depends on it. The directory belongs to this member permanently; never copy the
+   * directory or restore it from a backup. A member that has lost its directory cannot vote until
+   * it is removed from the cluster and added again, for example with {@code election members
+   * replace}. The member can keep its id.
    *
    * <p>A process that takes part in several groups uses the same directory and the same member id
    * for all groups. The groups then share fsyncs.
@@ -191,8 +197,8 @@ public final class ElectionBuilder {
 
   /**
    * Sets the name of the cluster. Members reject messages from other groups, so a wrong address
-   * cannot connect two clusters. Different groups can share a process, an address and
-   * a state directory.
+   * cannot connect two clusters. Different groups can share a process, an address and a state
+   * directory.
    *
    * @param group the name, with the same syntax as a member id; default {@code default}
    * @return this builder
@@ -222,8 +228,9 @@ public final class ElectionBuilder {
    * A {@linkplain Election#runJobIfLeader job} is interrupted after nine tenths of the grace
    * period; any other task is interrupted immediately.
    *
-   * @param grace 0 to 60 minutes, and at most two thirds of the close timeout. If the close timeout is not set, its default is raised to satisfy this rule. The default is 1 s, or 15 s for {@linkplain
-   *     Election#schedule scheduled jobs}
+   * @param grace 0 to 60 minutes, and at most two thirds of the close timeout. If the close timeout
+   *     is not set, its default is raised to satisfy this rule. The default is 1 s, or 15 s for
+   *     {@linkplain Election#schedule scheduled jobs}
    * @return this builder
    */
   public ElectionBuilder taskGrace(Duration grace) {
@@ -236,8 +243,9 @@ public final class ElectionBuilder {
    * members still need may take longer, by up to the duration of one failover, which is 7 s with
    * the default timeouts.
    *
-   * @param timeout at least one and a half times the task grace period, and at most 90 minutes. If the grace period is not set, its default is lowered to satisfy this rule. The default is 2 s, or 22.5 s
-   *     while {@linkplain Election#schedule jobs are scheduled}
+   * @param timeout at least one and a half times the task grace period, and at most 90 minutes. If
+   *     the grace period is not set, its default is lowered to satisfy this rule. The default is 2
+   *     s, or 22.5 s while {@linkplain Election#schedule jobs are scheduled}
    * @return this builder
    */
   public ElectionBuilder closeTimeout(Duration timeout) {
@@ -273,7 +281,8 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets whether this member may become the leader as soon as it has started. Pass false for a member that should vote immediately but should not lead yet, and call {@link Election#eligible}
+   * Sets whether this member may become the leader as soon as it has started. Pass false for a
+   * member that should vote immediately but should not lead yet, and call {@link Election#eligible}
    * when the application is ready.
    *
    * @param atStart whether the member is initially eligible; default true
@@ -301,8 +310,10 @@ public final class ElectionBuilder {
   /**
    * Sets the address of this replica. By default, the replica uses the first address in the replica
    * list that belongs to this machine and is free. If a DNS name does not list this machine yet,
-   * the replica uses the address of the machine's host name. Until the replica belongs to a cluster, it can switch addresses: it does so if the replica list omits the current address but contains another address of this machine. The replica's {@linkplain ElectionStatus#memberId id} then
-   * changes, but its tasks and listeners remain registered.
+   * the replica uses the address of the machine's host name. Until the replica belongs to a
+   * cluster, it can switch addresses: it does so if the replica list omits the current address but
+   * contains another address of this machine. The replica's {@linkplain ElectionStatus#memberId id}
+   * then changes, but its tasks and listeners remain registered.
    *
    * <p>A replica never switches away from an address that is set with this method. If the address
    * is an IPv6 address, the replica uses the IPv6 addresses of a DNS name that has both IPv4 and
@@ -332,11 +343,14 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the <em>staleness</em> of the replica list: the maximum time that the list may take to reflect the running processes, including the delay of all caches. Cluster bootstrap is delayed by this time. A value that is too low can result in two active leaders.
+   * Sets the <em>staleness</em> of the replica list: the maximum time that the list may take to
+   * reflect the running processes, including the delay of all caches. Cluster bootstrap is delayed
+   * by this time. A value that is too low can result in two active leaders.
    *
    * @param longest the maximum lag. The default is 0 for a fixed list, for pods and for {@code
    *     localhost}, and 70 s for a supplier. For a DNS name, the default is 40 s plus the JVM's
-   *     address cache time ({@code networkaddress.cache.ttl}, counted as at least 30 s), which usually totals 70 s. A value below the cache time in the JVM's properties is raised to the
+   *     address cache time ({@code networkaddress.cache.ttl}, counted as at least 30 s), which
+   *     usually totals 70 s. A value below the cache time in the JVM's properties is raised to the
    *     cache time, with a warning
    * @return this builder
    */
@@ -360,7 +374,8 @@ public final class ElectionBuilder {
 
   /**
    * Makes this member join a running cluster instead of bootstrapping a new cluster. The member
-   * starts without a list of members and does not campaign. The leader sends it the list once an operator has added the member by calling {@link Election#updateMembers} on the leader.
+   * starts without a list of members and does not campaign. The leader sends it the list once an
+   * operator has added the member by calling {@link Election#updateMembers} on the leader.
    *
    * @param address the address of this member
    * @return this builder
@@ -375,11 +390,14 @@ public final class ElectionBuilder {
    * Each member calls the supplier until the result contains at least {@code count} members. The
    * first {@code count} of those members, ordered by id, become the initial members, and any other
    * member joins as with {@link #joining}. Pass only this member itself to {@link #member(String,
-   * String)}. A member whose stored state shows that it already belongs to a cluster does not call the supplier.
+   * String)}. A member whose stored state shows that it already belongs to a cluster does not call
+   * the supplier.
    *
    * <p>All members must use the same count, and their suppliers must eventually return the same
    * members. No member becomes the leader until all initial members have the same list, and every
-   * other member in the supplier's result has confirmed that it does not belong to a cluster. If any discovered member already belongs to a cluster, this member waits to be added to that cluster.
+   * other member in the supplier's result has confirmed that it does not belong to a cluster. If
+   * any discovered member already belongs to a cluster, this member waits to be added to that
+   * cluster.
    *
    * <p>An initial member uses the priority assigned by the supplier, unless the member sets a
    * {@link #priority} other than the default. If the supplier does not assign priorities and
@@ -387,9 +405,11 @@ public final class ElectionBuilder {
    * priorities in each group.
    *
    * @param count the number of initial members; at least 2
-   * @param supplier supplies the members, for example {@link MemberSuppliers#hosts}. The supplier is called about once a second on its own virtual thread, and may block. If the supplier throws, or returns null
-   *     or a list that violates the {@link MembershipRules}, the error is logged and the supplier
-   *     is called again. The supplier is never called after {@link Election#close()}
+   * @param supplier supplies the members, for example {@link MemberSuppliers#hosts}. The supplier
+   *     is called about once a second on its own virtual thread, and may block. If the supplier
+   *     throws, or returns null or a list that violates the {@link MembershipRules}, the error is
+   *     logged and the supplier is called again. The supplier is never called after {@link
+   *     Election#close()}
    * @return this builder
    */
   public ElectionBuilder expectMembers(int count, Supplier<List<Member>> supplier) {
@@ -400,9 +420,11 @@ public final class ElectionBuilder {
 
   /**
    * Sets the priority of this member, overriding its priority in the list of members. Initial
-   * members need not know each other's priorities: each member declares its own priority, and the leader records that priority when the member first confirms the configuration. From then on, only {@link
-   * Election#updateMembers} changes the priority, and this setting has no effect, even after a
-   * restart. A member that joins a running cluster uses the priority that was specified when it was added.
+   * members need not know each other's priorities: each member declares its own priority, and the
+   * leader records that priority when the member first confirms the configuration. From then on,
+   * only {@link Election#updateMembers} changes the priority, and this setting has no effect, even
+   * after a restart. A member that joins a running cluster uses the priority that was specified
+   * when it was added.
    *
    * @param priority rank among candidates, higher first; 0 for a witness, which votes and never
    *     leads; at most 1,000,000
@@ -447,8 +469,8 @@ public final class ElectionBuilder {
    * Sets whether a new cluster derives its first term from the wall clock, in hundredths of a
    * second since 1970, instead of starting at 1. A cluster that is re-created then issues higher
    * fencing tokens than its predecessor. Such terms need 64 bits. Enable this setting on all
-   * initial members or on none. The setting has no effect on an existing cluster. Replicas always derive the
-   * first term from the clock.
+   * initial members or on none. The setting has no effect on an existing cluster. Replicas always
+   * derive the first term from the clock.
    *
    * @param enabled whether to derive the first term from the clock; default false
    * @return this builder
@@ -503,7 +525,8 @@ public final class ElectionBuilder {
 
   /**
    * Sets how far the timeouts may grow, or <em>stretch</em>, when this process observes delays. If
-   * delays such as garbage collection pauses come close to making a lease expire, the members in this process lengthen the lease, the election timeouts and the RPC timeout in proportion. The
+   * delays such as garbage collection pauses come close to making a lease expire, the members in
+   * this process lengthen the lease, the election timeouts and the RPC timeout in proportion. The
    * timeouts return to their configured values 30 s after an isolated delay, two minutes after a
    * delay that caused a failover, and five minutes after a recurring delay. Longer timeouts make a
    * failover slower, but never affect safety. {@link Election#timing()} returns the timeouts in
@@ -513,11 +536,12 @@ public final class ElectionBuilder {
    * 2 s. If the maximum timeout is set below 1 s, both start at the values of {@link
    * ElectionSettings.Timing#LOCAL}. If you set a preset or any individual timing value, all
    * timeouts are fixed unless you also call this method. For example, {@code
-   * timing(Timing.LOCAL).stretchUpTo(Duration.ofSeconds(2))} gives a failover in about 0.2 s, but a pause of 0.1 s is then enough to interrupt the leader's work.
+   * timing(Timing.LOCAL).stretchUpTo(Duration.ofSeconds(2))} gives a failover in about 0.2 s, but a
+   * pause of 0.1 s is then enough to interrupt the leader's work.
    *
    * @param ceiling the maximum timeout, that is, the highest value to which the minimum election
-   *     timeout may grow. The value must be at least the configured minimum election timeout; if the two
-   *     are equal, the timeouts are fixed
+   *     timeout may grow. The value must be at least the configured minimum election timeout; if
+   *     the two are equal, the timeouts are fixed
    * @return this builder
    */
   public ElectionBuilder stretchUpTo(Duration ceiling) {
@@ -536,7 +560,9 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the interval between the leader's heartbeats. If you call this method, any timing values that you do not set are taken from {@link ElectionSettings.Timing#LOCAL} and scaled up in proportion.
+   * Sets the interval between the leader's heartbeats. If you call this method, any timing values
+   * that you do not set are taken from {@link ElectionSettings.Timing#LOCAL} and scaled up in
+   * proportion.
    *
    * @param interval at most half of the minimum election timeout; default 125 ms
    * @return this builder
@@ -564,7 +590,9 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the timeout for requests to other members. If you call this method, any timing values that you do not set are taken from {@link ElectionSettings.Timing#LOCAL} and scaled up in proportion.
+   * Sets the timeout for requests to other members. If you call this method, any timing values that
+   * you do not set are taken from {@link ElectionSettings.Timing#LOCAL} and scaled up in
+   * proportion.
    *
    * @param timeout at most the minimum election timeout; by default 1 s, and lengthened after
    *     delays
@@ -580,9 +608,9 @@ public final class ElectionBuilder {
    * become active for this long. To allow for the clock drift {@code d}, the lease that the leader
    * holds is slightly shorter: {@code promise * (1 - d) / (1 + d)}.
    *
-   * <p>If you call this method, any timing values that you do not set are taken from {@link ElectionSettings.Timing#LOCAL}
-   * and scaled up in proportion. With a lease duration below 150 ms, the heartbeat interval is
-   * scaled down with the lease.
+   * <p>If you call this method, any timing values that you do not set are taken from {@link
+   * ElectionSettings.Timing#LOCAL} and scaled up in proportion. With a lease duration below 150 ms,
+   * the heartbeat interval is scaled down with the lease.
    *
    * @param promise the lease duration; at most the minimum election timeout, and long enough for
    *     the lease to cover two heartbeats; by default 1 s, and lengthened after delays
@@ -594,8 +622,8 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the maximum clock drift, that is, the largest rate error of any member's clock. Leadership is exclusive only while
-   * all clocks stay within this bound.
+   * Sets the maximum clock drift, that is, the largest rate error of any member's clock. Leadership
+   * is exclusive only while all clocks stay within this bound.
    *
    * @param drift a fraction, at least 0 and less than 0.5; default 0.1, which is 10%; a clock that
    *     is being slewed may be 8% off
@@ -623,8 +651,9 @@ public final class ElectionBuilder {
    * ElectionSettings.Lease} lists the conditions for enabling this setting, and the consequences if
    * they are not met.
    *
-   * <p>Do not enable this setting if any member runs on Windows. The setting has no effect between Windows machines whose firewall drops connection attempts, and without such a firewall a live process
-   * can refuse connections.
+   * <p>Do not enable this setting if any member runs on Windows. The setting has no effect between
+   * Windows machines whose firewall drops connection attempts, and without such a firewall a live
+   * process can refuse connections.
    *
    * @param stated whether you assert that those conditions hold; default false
    * @return this builder
@@ -731,7 +760,8 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets a function that rewrites the member's log messages and health messages. The Spring starter uses this method to make the messages refer to the starter's own property names.
+   * Sets a function that rewrites the member's log messages and health messages. The Spring starter
+   * uses this method to make the messages refer to the starter's own property names.
    *
    * @param rewrite receives each message and returns its replacement; must return quickly
    * @return this builder
@@ -761,8 +791,9 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Removes the placeholder id and member that {@code builderFrom()} sets when no property identifies the member. This allows a program to read its settings from properties, and pass the replica list by
-   * calling {@code replicas()}.
+   * Removes the placeholder id and member that {@code builderFrom()} sets when no property
+   * identifies the member. This allows a program to read its settings from properties, and pass the
+   * replica list by calling {@code replicas()}.
    */
   private void dropSubstitute() {
     if (!replicas.isGiven() && properties.filter(GivenProperties::namesNobody).isPresent()) {

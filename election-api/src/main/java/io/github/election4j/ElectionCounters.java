@@ -61,7 +61,9 @@ public record ElectionCounters(
   }
 
   /**
-   * Counts the elections that this member started as a candidate, and this member's replies to other candidates. Each such election has been won, has been lost, or is still in progress. A pre-vote alone is not an election.
+   * Counts the elections that this member started as a candidate, and this member's replies to
+   * other candidates. Each such election has been won, has been lost, or is still in progress. A
+   * pre-vote alone is not an election.
    *
    * @param begun how many times this member asked for votes in a new term
    * @param won how many of these elections this member won
@@ -87,17 +89,24 @@ public record ElectionCounters(
    * @since 0.1
    */
   public enum Defeat {
-    /** The candidate did not receive enough votes in time, because the vote was split or too few voters were reachable. */
+    /**
+     * The candidate did not receive enough votes in time, because the vote was split or too few
+     * voters were reachable.
+     */
     TIMED_OUT,
     /** So many voters refused the vote request that the candidate could not win. */
     REFUSED,
     /** Another member won the election, or started a higher term. */
     OVERTAKEN,
     /**
-     * The election was over before the candidate's own vote was on disk: this member's disk is slower than the other members' disks.
+     * The election was over before the candidate's own vote was on disk: this member's disk is
+     * slower than the other members' disks.
      */
     BEFORE_OWN_VOTE,
-    /** The candidate abandoned the election because it was reset, suspended or closed, because it failed, or because its configuration changed. */
+    /**
+     * The candidate abandoned the election because it was reset, suspended or closed, because it
+     * failed, or because its configuration changed.
+     */
     INTERRUPTED
   }
 
@@ -202,14 +211,16 @@ public record ElectionCounters(
    *
    * @param sent the number of heartbeats sent
    * @param answered the number of heartbeats that were answered, whether accepted or refused
-   * @param late the number of replies that arrived too late for a timely lease renewal, that is, replies that took longer than the current lease length minus one heartbeat interval
+   * @param late the number of replies that arrived too late for a timely lease renewal, that is,
+   *     replies that took longer than the current lease length minus one heartbeat interval
    * @param failed the number of heartbeats that were not answered in time, or could not be sent
    * @since 0.1
    */
   public record Heartbeats(long sent, long answered, long late, long failed) {}
 
   /**
-   * Counts refused messages and indications that a peer has crashed, and includes the transport's counters.
+   * Counts refused messages and indications that a peer has crashed, and includes the transport's
+   * counters.
    *
    * @param refusedRequests requests that were refused because a correct member would not send them.
    *     They may come from a duplicated process, a member with a wiped disk, or an attacker

@@ -81,7 +81,8 @@ public sealed interface ElectionEvent {
   }
 
   /**
-   * The member has learned of a new leader, or has lost its leader. A new leader has been elected, but may not be active yet.
+   * The member has learned of a new leader, or has lost its leader. A new leader has been elected,
+   * but may not be active yet.
    *
    * @param term the term
    * @param leader the new leader; empty if no leader is known
@@ -106,9 +107,9 @@ public sealed interface ElectionEvent {
   /**
    * This member has stopped being the active leader. Every {@link LeadershipGained} event is
    * followed by this event before the next {@code LeadershipGained}, and this event is never
-   * dropped. By the time this event is delivered, {@link Leadership#isValid()} is false and the tasks have
-   * been interrupted. During a hand-over, {@linkplain Election#runJobIfLeader jobs} may still be
-   * finishing, so do not close their resources in response to this event.
+   * dropped. By the time this event is delivered, {@link Leadership#isValid()} is false and the
+   * tasks have been interrupted. During a hand-over, {@linkplain Election#runJobIfLeader jobs} may
+   * still be finishing, so do not close their resources in response to this event.
    *
    * @param term the term of the lost leadership
    * @param reason a human-readable reason

@@ -14,8 +14,9 @@ import static java.util.Objects.requireNonNull;
  * live never recovers by itself and must be restarted. Never restart a member merely because there
  * is no leader: a restart does not help, and may delay the election.
  *
- * <p>A member is <b>ready</b> if it is the active leader or knows who the leader is. A voter is not ready if
- * the cluster ignores its vote, which happens after the voter has lost its state directory.
+ * <p>A member is <b>ready</b> if it is the active leader or knows who the leader is. A voter is not
+ * ready if the cluster ignores its vote, which happens after the voter has lost its state
+ * directory.
  *
  * <table>
  * <caption>The conditions of a member</caption>
@@ -79,8 +80,9 @@ public record ElectionHealth(Condition condition, String detail) {
   }
 
   /**
-   * Returns whether the member is the active leader, or knows who the leader is. A voter is not ready if the
-   * cluster ignores its vote, which happens after the voter has lost its state directory.
+   * Returns whether the member is the active leader, or knows who the leader is. A voter is not
+   * ready if the cluster ignores its vote, which happens after the voter has lost its state
+   * directory.
    *
    * @return true if the condition is {@link Condition#WELL}
    */
@@ -89,7 +91,8 @@ public record ElectionHealth(Condition condition, String detail) {
   }
 
   /**
-   * The possible health conditions of a member. The table in {@link ElectionHealth} explains each condition.
+   * The possible health conditions of a member. The table in {@link ElectionHealth} explains each
+   * condition.
    *
    * @since 0.1
    */

@@ -7,11 +7,12 @@ package io.github.election4j;
 import java.time.Instant;
 
 /**
- * Receives a member's events one at a time, in the order in which they happened. Each listener
- * has its own virtual thread, and the library holds no lock during the call. A listener may block,
+ * Receives a member's events one at a time, in the order in which they happened. Each listener has
+ * its own virtual thread, and the library holds no lock during the call. A listener may block,
  * which delays only the delivery of later events to the same listener. A listener may call any
  * method of {@link Election}, including {@code close()}. If a listener throws, the exception is
- * logged and delivery continues with the next event. A listener's thread inherits the context class loader and the inheritable thread locals of the thread that registered the listener.
+ * logged and delivery continues with the next event. A listener's thread inherits the context class
+ * loader and the inheritable thread locals of the thread that registered the listener.
  *
  * <p>Leadership may have changed again before an event is delivered. Do the leader's work in a task
  * rather than in a listener: see {@link Election#whileLeader}.
@@ -24,7 +25,8 @@ public interface ElectionListener {
   /**
    * Receives an event.
    *
-   * @param at the event's time according to this machine's wall clock; use it for display, not for comparisons; never null
+   * @param at the event's time according to this machine's wall clock; use it for display, not for
+   *     comparisons; never null
    * @param event the event; never null
    * @throws Exception if the listener fails; the exception is logged and otherwise ignored
    */

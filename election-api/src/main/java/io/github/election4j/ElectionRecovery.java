@@ -22,12 +22,15 @@ import java.util.Set;
  * leader. Only an operator can know that the lost members will never return.
  *
  * <p>Recovery operates on the state directory of a member that is not running. Recover one
- * surviving member with the new list of members, start that member, and let the new members join its cluster ({@link ElectionBuilder#joining}). If you recover several surviving members, give all of them the
- * same list.
+ * surviving member with the new list of members, start that member, and let the new members join
+ * its cluster ({@link ElectionBuilder#joining}). If you recover several surviving members, give all
+ * of them the same list.
  *
  * <p>Recovery raises the term, so every fencing token of the recovered cluster is higher than all
- * tokens of the lost cluster. When the recovered cluster starts, no member becomes active until the lost cluster's longest lease has expired. Regardless of {@code longestLease}, that lease is assumed to last at least 2 s,
- * which is the default {@linkplain ElectionBuilder#stretchUpTo(Duration) maximum timeout}.
+ * tokens of the lost cluster. When the recovered cluster starts, no member becomes active until the
+ * lost cluster's longest lease has expired. Regardless of {@code longestLease}, that lease is
+ * assumed to last at least 2 s, which is the default {@linkplain
+ * ElectionBuilder#stretchUpTo(Duration) maximum timeout}.
  *
  * @since 0.1
  */
@@ -45,9 +48,11 @@ public final class ElectionRecovery {
    * Replaces the members in a state directory. Blocks for disk I/O.
    *
    * @param stateDirectory the state directory of a member that is not running; not null
-   * @param members the new members; the list must include the member that owns the directory; not null
+   * @param members the new members; the list must include the member that owns the directory; not
+   *     null
    * @param longestLease the longest {@code lease} or {@code stretchUpTo} setting of any member of
-   *     the lost cluster; zero or positive; not null. Recovery always takes the longest lease that this member has seen into account as well
+   *     the lost cluster; zero or positive; not null. Recovery always takes the longest lease that
+   *     this member has seen into account as well
    * @return the recovered state
    * @throws ConfigurationException if the members violate a rule; the exception lists all errors,
    *     and nothing was changed
@@ -66,7 +71,8 @@ public final class ElectionRecovery {
    * I/O.
    *
    * @param stateDirectory the state directory of a member that is not running; not null
-   * @param members the new members; the list must include the member that owns the directory; not null
+   * @param members the new members; the list must include the member that owns the directory; not
+   *     null
    * @param longestLease the longest {@code lease} or {@code stretchUpTo} setting of any member of
    *     the lost cluster; zero or positive; not null
    * @param era the era of the recovered cluster, 1 to {@link #LAST_ERA}. An era is a range of 2^40
@@ -85,11 +91,11 @@ public final class ElectionRecovery {
   }
 
   /**
-   * Replaces the members of several groups that share a state directory. All groups get
-   * the same members. If there are several groups and no member has a priority above 1, the members
-   * are {@linkplain Member#rankedFor ranked} for each group, so that the leaders remain spread
-   * across the members. Existing witnesses then remain witnesses, unless an era is given or no
-   * other member could lead. Blocks for disk I/O.
+   * Replaces the members of several groups that share a state directory. All groups get the same
+   * members. If there are several groups and no member has a priority above 1, the members are
+   * {@linkplain Member#rankedFor ranked} for each group, so that the leaders remain spread across
+   * the members. Existing witnesses then remain witnesses, unless an era is given or no other
+   * member could lead. Blocks for disk I/O.
    *
    * @param stateDirectory the state directory of members that are not running; not null
    * @param groups the groups that have lost their majority; empty for all groups in the directory;

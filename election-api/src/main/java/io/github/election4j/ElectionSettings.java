@@ -11,10 +11,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A member's settings: its group, timeouts, lease and hand-over. Instances are immutable;
- * start from {@link #DEFAULTS} and derive new settings with the {@code with…} methods. Null
- * arguments are rejected immediately. {@link #faults()} validates everything else and reports all
- * errors together.
+ * A member's settings: its group, timeouts, lease and hand-over. Instances are immutable; start
+ * from {@link #DEFAULTS} and derive new settings with the {@code with…} methods. Null arguments are
+ * rejected immediately. {@link #faults()} validates everything else and reports all errors
+ * together.
  *
  * <p>Give all members of a cluster the same settings. Differing settings can cause delays, but
  * never affect safety as long as each member's {@code maxClockDrift} is correct, because a voter
@@ -33,8 +33,10 @@ public record ElectionSettings(
     String group, Timing timing, Lease lease, int minimumQuorum, HandOver handOver) {
 
   /**
-   * The default settings, with the fixed timeouts of {@link Timing#LOCAL}. These settings match the builder's defaults except for the timing: a builder on which no timing is set uses a lease duration
-   * of 1 s, which is {@linkplain ElectionBuilder#stretchUpTo(Duration) lengthened} after delays.
+   * The default settings, with the fixed timeouts of {@link Timing#LOCAL}. These settings match the
+   * builder's defaults except for the timing: a builder on which no timing is set uses a lease
+   * duration of 1 s, which is {@linkplain ElectionBuilder#stretchUpTo(Duration) lengthened} after
+   * delays.
    */
   public static final ElectionSettings DEFAULTS =
       new ElectionSettings(
@@ -129,11 +131,12 @@ public record ElectionSettings(
    *
    * <ul>
    *   <li>The address belongs to the member's own host. No proxy, load balancer, port mapping, NAT
-   *       or floating address answers at that address. The address does not move to another host while the
-   *       process may still run. A published container port is such a mapping.
+   *       or floating address answers at that address. The address does not move to another host
+   *       while the process may still run. A published container port is such a mapping.
    *   <li>No firewall rejects connections with a reset or with "port unreachable". Dropped packets
    *       do no harm.
-   *   <li>All of the leader's work runs inside the member's process, and not in child processes, which may outlive the member.
+   *   <li>All of the leader's work runs inside the member's process, and not in child processes,
+   *       which may outlive the member.
    *   <li>The transport listens for as long as the member may be active, as {@link
    *       io.github.election4j.spi.Transport#close} requires. The socket transport meets this
    *       condition.
@@ -144,8 +147,9 @@ public record ElectionSettings(
    *
    * <p>If one of these conditions does not hold, members may mistake a live leader for a dead one.
    * Two leaders can then be active for up to one lease, and only the fencing token protects your
-   * data. A member treats a refusal as proof only if its own connection attempt was refused, at an address where it had previously connected to the leader's process. A timeout, a reset or an unreachable host
-   * proves nothing.
+   * data. A member treats a refusal as proof only if its own connection attempt was refused, at an
+   * address where it had previously connected to the leader's process. A timeout, a reset or an
+   * unreachable host proves nothing.
    *
    * @param promise the lease duration, for which a voter that acknowledges a heartbeat does not
    *     help any other member become active; 1 ms to 1 hour, at most {@code minElectionTimeout}.

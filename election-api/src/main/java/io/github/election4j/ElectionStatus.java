@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A snapshot of a member's view of itself and the cluster. The snapshot is immutable, and does not reflect later changes in the member's state. No component is null.
+ * A snapshot of a member's view of itself and the cluster. The snapshot is immutable, and does not
+ * reflect later changes in the member's state. No component is null.
  *
  * @param memberId the id of the member that this status describes
  * @param group the name of the cluster

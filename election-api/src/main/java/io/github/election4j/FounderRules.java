@@ -89,7 +89,8 @@ final class FounderRules {
   }
 
   /**
-   * Validates the settings of a member that discovers the other initial members. The configured member list must contain only the member itself.
+   * Validates the settings of a member that discovers the other initial members. The configured
+   * member list must contain only the member itself.
    */
   void checkExpecting(String ownId, List<Member> named, int count, int minimumQuorum) {
     // Accept priority 0 (a witness, which never leads), because a discovered member can lead.

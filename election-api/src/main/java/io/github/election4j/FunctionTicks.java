@@ -22,15 +22,18 @@ import java.util.stream.Stream;
 /**
  * Computes the ticks (due times) of a schedule that was created by {@link Schedule#of}. When the
  * zone's offset changes, as for daylight saving time, cron parsers skip ticks, repeat ticks or even
- * return earlier times. To avoid these errors, this class calls the schedule's function with a fixed offset instead of the zone when an offset change is near, and converts the results back to the zone. This applies only to functions that depend solely on the local time.
+ * return earlier times. To avoid these errors, this class calls the schedule's function with a
+ * fixed offset instead of the zone when an offset change is near, and converts the results back to
+ * the zone. This applies only to functions that depend solely on the local time.
  */
 final class FunctionTicks {
   /** The largest clock shift that a time zone's offset change has ever caused. */
   private static final Duration MAX_SHIFT = Duration.ofDays(1);
 
   /**
-   * The offset with which {@link #dependsOnLocalTime} probes a function. The offset is not a multiple of any common period, so a function that computes with instants returns different local times for
-   * this offset and for UTC.
+   * The offset with which {@link #dependsOnLocalTime} probes a function. The offset is not a
+   * multiple of any common period, so a function that computes with instants returns different
+   * local times for this offset and for UTC.
    */
   private static final ZoneOffset ODD_OFFSET = ZoneOffset.ofTotalSeconds(433);
 
@@ -156,8 +159,8 @@ final class FunctionTicks {
 
   /**
    * Returns whether {@code tick} has the same local time as an earlier tick because the clocks were
-   * set back, and no further tick follows within the length of that clock shift. Used for
-   * functions for which {@link #dependsOnLocalTime} is false.
+   * set back, and no further tick follows within the length of that clock shift. Used for functions
+   * for which {@link #dependsOnLocalTime} is false.
    */
   private boolean isRepeatedTime(ZonedDateTime tick) {
     ZonedDateTime first = tick.withEarlierOffsetAtOverlap();

@@ -35,7 +35,8 @@ import java.util.stream.Stream;
 final class GivenProperties implements PropertySource {
 
   /**
-   * Names of builder settings and command-line options that are not valid as property keys. Each name is paired with the advice to include in the error message.
+   * Names of builder settings and command-line options that are not valid as property keys. Each
+   * name is paired with the advice to include in the error message.
    */
   private static final List<Map.Entry<String, String>> NO_KEYS =
       List.of(
@@ -104,7 +105,8 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * Returns a copy that collects the errors from a single start attempt, so that {@code start()} can be called on the builder again after the user has corrected a file.
+   * Returns a copy that collects the errors from a single start attempt, so that {@code start()}
+   * can be called on the builder again after the user has corrected a file.
    */
   GivenProperties copy() {
     GivenProperties copy = new GivenProperties(lookup);
@@ -139,7 +141,8 @@ final class GivenProperties implements PropertySource {
    * errors, each setting name is replaced by the corresponding property key. Call this method after
    * {@link #applyTo}, because a transport may have keys of its own.
    *
-   * @param hasStorage whether the builder already has a vote store or is configured as a replica; in either case the key {@code state} is optional
+   * @param hasStorage whether the builder already has a vote store or is configured as a replica;
+   *     in either case the key {@code state} is optional
    */
   List<Fault> faultsWith(List<Fault> ofBuilder, boolean hasStorage) {
     List<Fault> all = new ArrayList<>(unknownKeys());
@@ -192,9 +195,9 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * Returns the name to use for a key in error messages. The name is {@code members} if the user wrote the
-   * plural, because frameworks map the environment variable {@code ELECTION_MEMBERS} to the key
-   * {@code members}.
+   * Returns the name to use for a key in error messages. The name is {@code members} if the user
+   * wrote the plural, because frameworks map the environment variable {@code ELECTION_MEMBERS} to
+   * the key {@code members}.
    */
   @Override
   public String name(String key) {
@@ -238,7 +241,8 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * Returns the non-blank values of a key and of its aliases. {@code setting} is empty if the key belongs to a custom transport.
+   * Returns the non-blank values of a key and of its aliases. {@code setting} is empty if the key
+   * belongs to a custom transport.
    */
   private List<Found> find(String key, Optional<Setting> setting) {
 

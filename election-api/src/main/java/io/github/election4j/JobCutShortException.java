@@ -5,8 +5,10 @@
 package io.github.election4j;
 
 /**
- * Thrown by {@link Election#runJobIfLeader} if the job was interrupted because the leadership ended, so the job's work may be incomplete. The exception is unchecked, so an enclosing
- * transaction rolls back. If the job threw an exception, {@link #getCause()} returns that exception.
+ * Thrown by {@link Election#runJobIfLeader} if the job was interrupted because the leadership
+ * ended, so the job's work may be incomplete. The exception is unchecked, so an enclosing
+ * transaction rolls back. If the job threw an exception, {@link #getCause()} returns that
+ * exception.
  *
  * @since 0.1
  */

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * The status of one {@linkplain Election#schedule scheduled job} as recorded on this member,
- * regardless of which member ran the job: see {@link Election#jobs()}. Immutable. All times
- * come from the wall clock of the member that ran the job.
+ * regardless of which member ran the job: see {@link Election#jobs()}. Immutable. All times come
+ * from the wall clock of the member that ran the job.
  *
  * @since 0.1
  */
@@ -33,8 +33,9 @@ public interface JobStatus {
 
   /**
    * Returns when the job is next due. The time is in the past if the job is overdue, for example
-   * while there is no leader or while the previous run is still in progress. During this member's {@linkplain
-   * Schedule#withInitialDelay initial delay}, the time is no earlier than the end of that delay.
+   * while there is no leader or while the previous run is still in progress. During this member's
+   * {@linkplain Schedule#withInitialDelay initial delay}, the time is no earlier than the end of
+   * that delay.
    *
    * @return the time; empty if the schedule has no further due time, or if the schedule has a fixed
    *     delay that has not begun yet
@@ -119,13 +120,16 @@ public interface JobStatus {
    * @since 0.1
    */
   enum Outcome {
-    /** The job returned normally, and was not interrupted by a loss of leadership or a hand-over. */
+    /**
+     * The job returned normally, and was not interrupted by a loss of leadership or a hand-over.
+     */
     SUCCEEDED,
     /** The job threw an exception. */
     FAILED,
     /**
      * The job was interrupted, or the leader's lease ended before the job returned. With {@link
-     * Schedule#atLeastOnceWithin}, this outcome also applies to a run that stopped early because of a hand-over.
+     * Schedule#atLeastOnceWithin}, this outcome also applies to a run that stopped early because of
+     * a hand-over.
      */
     INTERRUPTED,
     /**

@@ -8,7 +8,9 @@ import java.time.Duration;
 
 /**
  * A period during which this member is the active leader. An instance is passed to the member's
- * {@linkplain Election#whileLeader tasks}, and is thread-safe. The methods can still be called after the leadership has been lost and after {@link Election#close()}, but a lost leadership never becomes valid again.
+ * {@linkplain Election#whileLeader tasks}, and is thread-safe. The methods can still be called
+ * after the leadership has been lost and after {@link Election#close()}, but a lost leadership
+ * never becomes valid again.
  *
  * @since 0.1
  */
@@ -16,8 +18,8 @@ public interface Leadership {
 
   /**
    * Returns the term of this leadership. The term is a fencing token, because it is higher than the
-   * term of every earlier leader of this group. Send the term to the systems that the leader writes to,
-   * and have those systems reject any term lower than the highest term they have seen.
+   * term of every earlier leader of this group. Send the term to the systems that the leader writes
+   * to, and have those systems reject any term lower than the highest term they have seen.
    *
    * <p>Persistent members continue from their stored term after a restart. {@linkplain
    * ElectionBuilder#replicas(String) Replicas} that form a new cluster derive the first term

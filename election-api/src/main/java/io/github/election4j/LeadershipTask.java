@@ -23,10 +23,11 @@ public interface LeadershipTask {
    * <p>An interrupted task can call {@link Leadership#isHandingOver()} to find out whether it may
    * still finish its current work.
    *
-   * <p>Use {@code platformThreads()} for CPU-bound tasks. If there are as many CPU-bound tasks as processors, the tasks can starve all virtual threads in this process, including listeners and other
-   * tasks. The lease does not depend on virtual threads. With a blocking transport, however,
-   * heartbeats are initially sent on virtual threads, so such tasks delay the heartbeats until platform
-   * threads take over.
+   * <p>Use {@code platformThreads()} for CPU-bound tasks. If there are as many CPU-bound tasks as
+   * processors, the tasks can starve all virtual threads in this process, including listeners and
+   * other tasks. The lease does not depend on virtual threads. With a blocking transport, however,
+   * heartbeats are initially sent on virtual threads, so such tasks delay the heartbeats until
+   * platform threads take over.
    *
    * @param leadership the leadership; never null
    * @throws Exception if the task fails. The exception is logged at ERROR, counted in {@link

@@ -43,12 +43,14 @@ final class MapLookup implements PropertyLookup {
 
   /**
    * The normalized names of {@code ELECTION_TERM} and {@code ELECTION_JAVA_OPTIONS}, which the
-   * {@code election} command sets or reads. These variables are skipped, because a program can inherit them from the command.
+   * {@code election} command sets or reads. These variables are skipped, because a program can
+   * inherit them from the command.
    */
   private static final Set<String> OF_THE_COMMAND = Set.of("term", "javaoptions");
 
   /**
-   * A UTF-8 byte-order mark decoded as Latin-1, which is how {@code Properties.load()} reads the mark from a stream.
+   * A UTF-8 byte-order mark decoded as Latin-1, which is how {@code Properties.load()} reads the
+   * mark from a stream.
    */
   private static final String MARK_IN_LATIN_1 = "\u00ef\u00bb\u00bf";
 

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /**
  * The id, address, priority and voting right of one member of a cluster.
  *
- * @param id the member's id, unique in the cluster; a member that has lost its state directory must be removed and
- *     added again, and can keep its id
+ * @param id the member's id, unique in the cluster; a member that has lost its state directory must
+ *     be removed and added again, and can keep its id
  * @param address the address of the member's transport, for example {@code 10.0.0.1:7400}
  * @param priority rank among candidates, higher first; 0 makes a voter a witness, which votes and
  *     never leads
@@ -88,12 +88,13 @@ public record Member(String id, String address, int priority, boolean voter) {
 
   /**
    * Assigns priorities to the members of one group, so that the leaders of many groups are spread
-   * over the members. The result depends only on the group name and the member ids, so every
-   * member computes the same priorities. The members are ordered by a hash. With hundreds of
-   * groups, each member leads about the same number of groups, and the groups of a failed member
-   * are spread over all other members. With few groups the distribution is uneven, for example, three members may lead 6, 5 and 1 of twelve groups; use {@link #rankedEvenly} for an even distribution. Also set {@link
-   * ElectionBuilder#yieldAfter}, or else a member that starts after the others does not lead any
-   * group.
+   * over the members. The result depends only on the group name and the member ids, so every member
+   * computes the same priorities. The members are ordered by a hash. With hundreds of groups, each
+   * member leads about the same number of groups, and the groups of a failed member are spread over
+   * all other members. With few groups the distribution is uneven, for example, three members may
+   * lead 6, 5 and 1 of twelve groups; use {@link #rankedEvenly} for an even distribution. Also set
+   * {@link ElectionBuilder#yieldAfter}, or else a member that starts after the others does not lead
+   * any group.
    *
    * <pre>{@code
    * for (String shard : shards) {
@@ -132,8 +133,9 @@ public record Member(String id, String address, int priority, boolean voter) {
    * have the same preferred leader, so the groups of a failed member are split evenly among the
    * other members.
    *
-   * <p>The result does not depend on the order of the groups or the members. Unlike with {@link #rankedFor}, the priorities depend on the whole list of groups, so a change to the list may change
-   * the priorities in any group. Apply new priorities to running groups with {@link
+   * <p>The result does not depend on the order of the groups or the members. Unlike with {@link
+   * #rankedFor}, the priorities depend on the whole list of groups, so a change to the list may
+   * change the priorities in any group. Apply new priorities to running groups with {@link
    * Election#updateMembers(List, java.time.Duration)}.
    *
    * @param groups the names of all groups
@@ -158,7 +160,8 @@ public record Member(String id, String address, int priority, boolean voter) {
   /**
    * Appends the next preferred member to the list of each group in {@code ranked}, and then
    * recurses for the remaining candidates. Among the candidates that have not reached their share
-   * of groups yet, each group is assigned the candidate that {@link #rankedFor} ranks highest. As a result, adding a member or a group changes the preferred leader of only a few groups.
+   * of groups yet, each group is assigned the candidate that {@link #rankedFor} ranks highest. As a
+   * result, adding a member or a group changes the preferred leader of only a few groups.
    */
   private static void distribute(
       List<String> groups, List<Member> candidates, Map<String, List<Member>> ranked) {

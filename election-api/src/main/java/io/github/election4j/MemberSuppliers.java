@@ -43,13 +43,14 @@ public final class MemberSuppliers {
 
   /**
    * Returns a supplier with one member for each address of a host name, such as the name of a
-   * headless service. A member's id is its IP address as a string, so start each process with its own
-   * address as its id. A process that restarts with a different address is a new member and needs a
-   * new state directory.
+   * headless service. A member's id is its IP address as a string, so start each process with its
+   * own address as its id. A process that restarts with a different address is a new member and
+   * needs a new state directory.
    *
-   * <p>Each call to the supplier resolves the name again, subject to the JVM's address cache (security property {@code networkaddress.cache.ttl}), and blocks during the lookup. If
-   * the name cannot be resolved, the supplier throws {@link UncheckedIOException}, and the members
-   * stay unchanged.
+   * <p>Each call to the supplier resolves the name again, subject to the JVM's address cache
+   * (security property {@code networkaddress.cache.ttl}), and blocks during the lookup. If the name
+   * cannot be resolved, the supplier throws {@link UncheckedIOException}, and the members stay
+   * unchanged.
    *
    * @param host the DNS name; not null
    * @param port the port that all members use, 1 to 65535
@@ -71,12 +72,15 @@ public final class MemberSuppliers {
    * {@code web-0.web}. A member therefore keeps its id when its IP address changes.
    *
    * <p>A pod that is also behind a second service has several reverse DNS names, and the JDK
-   * returns only one of them. If the returned name belongs to the other service, the supplier tries the ids from its previous result, and ids that follow the numbering of the other members. If
+   * returns only one of them. If the returned name belongs to the other service, the supplier tries
+   * the ids from its previous result, and ids that follow the numbering of the other members. If
    * none of these ids resolves to the pod's address, the supplier skips the address. Prefer a fixed
    * list for such pods, because {@link Election#syncMembers} removes a skipped member.
    *
    * <p>Each call to the supplier resolves the names again, as with {@link #dns}, and blocks during
-   * the lookups. The supplier throws an {@link UncheckedIOException} if all addresses are skipped. It also throws instead of skipping an unidentified address if that address has no reverse DNS name, or has a name in this service that does not resolve back to the address.
+   * the lookups. The supplier throws an {@link UncheckedIOException} if all addresses are skipped.
+   * It also throws instead of skipping an unidentified address if that address has no reverse DNS
+   * name, or has a name in this service that does not resolve back to the address.
    *
    * @param host the DNS name; not null
    * @param port the port that all members use, 1 to 65535
@@ -99,8 +103,8 @@ public final class MemberSuppliers {
   }
 
   /**
-   * Rejects a blank host name, because the JDK would resolve a blank name to this machine, and the cluster
-   * would shrink to one member.
+   * Rejects a blank host name, because the JDK would resolve a blank name to this machine, and the
+   * cluster would shrink to one member.
    */
   private static void requireHost(String host) {
     if (requireNonNull(host, "host").isBlank()) {

@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Validates lists of members. The same rules apply to the initial members, to membership changes at run time, and to recovery. The checks depend only on the members, and never block.
+ * Validates lists of members. The same rules apply to the initial members, to membership changes at
+ * run time, and to recovery. The checks depend only on the members, and never block.
  *
  * <p>No argument may be null; a null argument causes a {@link NullPointerException} with the name
  * of the parameter.

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Describes one of this library's own engines or transports, and builds the installation advice that an error message gives when that provider is not found.
+ * Describes one of this library's own engines or transports, and builds the installation advice
+ * that an error message gives when that provider is not found.
  */
 record MissingProvider(String artifact, String module, String type) {
 
@@ -56,8 +57,9 @@ record MissingProvider(String artifact, String module, String type) {
   }
 
   /**
-   * Returns whether one of this library's own providers is in a different module layer from the API. Such a
-   * provider cannot work, because the API exports its internal packages only within its own layer.
+   * Returns whether one of this library's own providers is in a different module layer from the
+   * API. Such a provider cannot work, because the API exports its internal packages only within its
+   * own layer.
    */
   static boolean isInOtherLayer(Class<?> provider) {
     Module module = provider.getModule();
@@ -88,7 +90,10 @@ record MissingProvider(String artifact, String module, String type) {
             .formatted(artifact, module, module);
   }
 
-  /** Returns whether the provider's class can be loaded by any class loader that is searched for services. */
+  /**
+   * Returns whether the provider's class can be loaded by any class loader that is searched for
+   * services.
+   */
   private boolean isLoadable() {
     return Stream.of(
             Optional.ofNullable(Thread.currentThread().getContextClassLoader()),

@@ -16,9 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A snapshot of all counters of a member, as name-value pairs for a metrics system. The snapshot contains the counters from {@link ElectionCounters} and {@link TaskStatus}, and further counters that are
- * available only through this class. Later versions may add names, but will not change existing
- * names. Immutable.
+ * A snapshot of all counters of a member, as name-value pairs for a metrics system. The snapshot
+ * contains the counters from {@link ElectionCounters} and {@link TaskStatus}, and further counters
+ * that are available only through this class. Later versions may add names, but will not change
+ * existing names. Immutable.
  *
  * {@snippet :
  * election.namedCounters().byName().forEach((name, value) -> System.out.println(name + " " + value));
@@ -30,8 +31,8 @@ import java.util.Map;
 public final class NamedCounters {
 
   /**
-   * One counter. {@code name} is its key in {@link #byName()}, and {@code path} is its key in {@link #byPath()}. If {@code isTime} is true,
-   * {@code value} is in nanoseconds.
+   * One counter. {@code name} is its key in {@link #byName()}, and {@code path} is its key in
+   * {@link #byPath()}. If {@code isTime} is true, {@code value} is in nanoseconds.
    */
   private record Entry(String name, String path, long value, boolean isTime) {}
 
@@ -123,9 +124,11 @@ public final class NamedCounters {
   /**
    * Returns the counters under the names used by {@code election status --json}, such as {@code
    * heartbeats-sent} and {@code elections-lost-timed-out}. A counter that is broken down by kind
-   * has entries only for the kinds that have occurred. A transport counter is omitted if its value is negative, or if its name is invalid or already in use.
+   * has entries only for the kinds that have occurred. A transport counter is omitted if its value
+   * is negative, or if its name is invalid or already in use.
    *
-   * @return an unmodifiable map in display order; a value whose name ends in {@code -micros} is a duration in microseconds
+   * @return an unmodifiable map in display order; a value whose name ends in {@code -micros} is a
+   *     duration in microseconds
    */
   public Map<String, Long> byName() {
     Map<String, Long> byName = new LinkedHashMap<>();

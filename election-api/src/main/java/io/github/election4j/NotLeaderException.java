@@ -9,8 +9,8 @@ import static java.util.Objects.requireNonNull;
 import java.util.Optional;
 
 /**
- * Thrown if an operation that only the leader can perform is called on a member that is not the leader. Call the
- * operation on the member that {@link #leader()} returns.
+ * Thrown if an operation that only the leader can perform is called on a member that is not the
+ * leader. Call the operation on the member that {@link #leader()} returns.
  *
  * @since 0.1
  */

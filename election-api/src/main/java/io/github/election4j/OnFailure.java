@@ -9,12 +9,11 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 
 /**
- * A task's failure policy: see {@link Election#whileLeader(LeadershipTask, OnFailure)}.
- * Immutable.
+ * A task's failure policy: see {@link Election#whileLeader(LeadershipTask, OnFailure)}. Immutable.
  *
- * <p>Both the retry policy and the resign policy use exponential backoff. The delay begins at {@link #first()}, and doubles with
- * each failure up to {@link #max()}. After a run that has lasted for {@code max()}, the delay is
- * reset to {@code first()}.
+ * <p>Both the retry policy and the resign policy use exponential backoff. The delay begins at
+ * {@link #first()}, and doubles with each failure up to {@link #max()}. After a run that has lasted
+ * for {@code max()}, the delay is reset to {@code first()}.
  *
  * @since 0.1
  */

@@ -10,10 +10,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A member's view of another member (a peer), as part of {@link ElectionStatus}. A leader
- * contacts all members with each heartbeat. A follower that has a leader does not contact other
- * members, so the follower's view of its peers may be outdated even in a healthy cluster. Immutable; no component is
- * null.
+ * A member's view of another member (a peer), as part of {@link ElectionStatus}. A leader contacts
+ * all members with each heartbeat. A follower that has a leader does not contact other members, so
+ * the follower's view of its peers may be outdated even in a healthy cluster. Immutable; no
+ * component is null.
  *
  * @param member the other member, with the address that requests are sent to
  * @param sinceContact the time since the last request or reply from the peer; empty if there has
@@ -46,7 +46,8 @@ public record PeerStatus(
   }
 
   /**
-   * The round-trip time of requests to the peer. For a vote request, and for a heartbeat with a new configuration, the time includes the peer's disk write.
+   * The round-trip time of requests to the peer. For a vote request, and for a heartbeat with a new
+   * configuration, the time includes the peer's disk write.
    *
    * @param latest the round-trip time of the latest request that was answered
    * @param smoothed a moving average in which each new answer has a weight of one eighth

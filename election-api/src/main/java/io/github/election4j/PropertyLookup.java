@@ -28,7 +28,8 @@ interface PropertyLookup {
   List<Found> find(String name, boolean isList);
 
   /**
-   * Returns the keys that have not been matched by any call to {@link #find}. The result maps each full key to the same key without its prefix.
+   * Returns the keys that have not been matched by any call to {@link #find}. The result maps each
+   * full key to the same key without its prefix.
    */
   Map<String, String> unreadKeys();
 }

@@ -84,7 +84,8 @@ final class Providers {
   }
 
   /**
-   * Returns all monitoring plug-ins. A plug-in that could not be created is represented by a placeholder provider, which throws the error when called. The engine logs the error and
+   * Returns all monitoring plug-ins. A plug-in that could not be created is represented by a
+   * placeholder provider, which throws the error when called. The engine logs the error and
    * continues.
    */
   List<ElectionObserverProvider> observers() {
@@ -95,7 +96,9 @@ final class Providers {
   }
 
   /**
-   * Validates an address with the transport, and returns the error, if any. A transport may be third-party code, so if it throws, the exception is also returned as an error, and validation continues.
+   * Validates an address with the transport, and returns the error, if any. A transport may be
+   * third-party code, so if it throws, the exception is also returned as an error, and validation
+   * continues.
    */
   Optional<String> addressFault(TransportProvider transport, String address) {
     return addressFaults.computeIfAbsent(
@@ -234,7 +237,8 @@ final class Providers {
   }
 
   /**
-   * The usable and the broken providers of one service. {@code toString()} lists the providers for use in an error message.
+   * The usable and the broken providers of one service. {@code toString()} lists the providers for
+   * use in an error message.
    */
   private record Found<S>(List<Candidate<S>> usable, List<String> broken) {
 

@@ -26,13 +26,14 @@ import java.util.function.Supplier;
 final class ReplicaChoice {
 
   /**
-   * The maximum length of a zone name. The limit equals the maximum length of a DNS name, so that the name
-   * of any node can be used as a zone.
+   * The maximum length of a zone name. The limit equals the maximum length of a DNS name, so that
+   * the name of any node can be used as a zone.
    */
   private static final int MAX_ZONE_LENGTH = 253;
 
   /**
-   * The last warning that was logged. Used to suppress duplicates, because the groups in one process have the same settings and would each log the same warning.
+   * The last warning that was logged. Used to suppress duplicates, because the groups in one
+   * process have the same settings and would each log the same warning.
    */
   private static final AtomicReference<String> LAST_WARNING = new AtomicReference<>("");
 
@@ -239,8 +240,8 @@ final class ReplicaChoice {
 
   /**
    * Returns the member at the configured address. A fixed list must contain that address; otherwise
-   * the result is empty. Other kinds of replica list are not checked, because they might not include this
-   * process yet.
+   * the result is empty. Other kinds of replica list are not checked, because they might not
+   * include this process yet.
    */
   private List<Member> given(ReplicaList list, String own) {
     Member self = ReplicaList.memberAt(list.spell(own));

@@ -18,9 +18,9 @@ import java.util.function.UnaryOperator;
 
 /**
  * Specifies when a {@linkplain Election#schedule scheduled job} runs: either at wall-clock times,
- * which are called <em>ticks</em>, or with a fixed delay between runs. Immutable. A null
- * argument is rejected immediately; all other errors are reported when the job is registered, with
- * the job's name.
+ * which are called <em>ticks</em>, or with a fixed delay between runs. Immutable. A null argument
+ * is rejected immediately; all other errors are reported when the job is registered, with the job's
+ * name.
  *
  * @since 0.1
  */
@@ -113,10 +113,14 @@ public final class Schedule {
    * keeps its own time zone can lose the tick in the hour that daylight saving time skips; with
    * Quartz, call {@code setTimeZone} with the argument's zone in each call.
    *
-   * <p>The function may add a duration to its argument, as {@code after.plusDays(3)} does. The resulting ticks are not at fixed times: they depend on when a leader first scheduled the job, and they shift whenever ticks are missed. For fixed times, use {@link #every}. A schedule whose last tick has passed
-   * is accepted and a message is logged, but a schedule that has had no tick since 1970 is refused.
+   * <p>The function may add a duration to its argument, as {@code after.plusDays(3)} does. The
+   * resulting ticks are not at fixed times: they depend on when a leader first scheduled the job,
+   * and they shift whenever ticks are missed. For fixed times, use {@link #every}. A schedule whose
+   * last tick has passed is accepted and a message is logged, but a schedule that has had no tick
+   * since 1970 is refused.
    *
-   * @param next returns the first tick after its argument, or null if there is none. The function must return quickly, and give the same result for the same argument on all members
+   * @param next returns the first tick after its argument, or null if there is none. The function
+   *     must return quickly, and give the same result for the same argument on all members
    * @param zone the time zone of the function's argument
    * @return the schedule
    */
@@ -171,20 +175,25 @@ public final class Schedule {
 
   /**
    * Returns a copy of this schedule whose unfinished runs are repeated. A leader runs the latest
-   * tick again if that tick is no older than {@code time}, and no member has a record of a finished run for that tick. The repeated run has the same {@link ScheduledRun#scheduledTime()}.
+   * tick again if that tick is no older than {@code time}, and no member has a record of a finished
+   * run for that tick. The repeated run has the same {@link ScheduledRun#scheduledTime()}.
    *
    * <p>A run that returns or throws has finished, so <b>a run that throws an exception is not
-   * retried.</b> A run counts as unfinished if it was killed or interrupted, if it called {@link ScheduledRun#isHandingOver()} and the result was true, if it threw an exception during a hand-over, or if its thread could not be started.
+   * retried.</b> A run counts as unfinished if it was killed or interrupted, if it called {@link
+   * ScheduledRun#isHandingOver()} and the result was true, if it threw an exception during a
+   * hand-over, or if its thread could not be started.
    *
    * <p>The job must tolerate a second run of a tick. Without a state directory, the records are
-   * lost when all members restart, so the leader repeats the latest tick after such a restart even if its run had finished. For
-   * the same reason, a newly deployed job runs its latest tick, if that tick is no older than {@code time}. If the leader crashes during three runs of a tick, the tick is abandoned with a
-   * warning, because the job may be the cause of the crashes.
+   * lost when all members restart, so the leader repeats the latest tick after such a restart even
+   * if its run had finished. For the same reason, a newly deployed job runs its latest tick, if
+   * that tick is no older than {@code time}. If the leader crashes during three runs of a tick, the
+   * tick is abandoned with a warning, because the job may be the cause of the crashes.
    *
-   * <p>This option cannot be used with a fixed delay, because such a job already runs at
-   * the start of each leadership.
+   * <p>This option cannot be used with a fixed delay, because such a job already runs at the start
+   * of each leadership.
    *
-   * @param time how long after a tick the tick's run may be repeated; more than 0, and at most 100 years
+   * @param time how long after a tick the tick's run may be repeated; more than 0, and at most 100
+   *     years
    * @return the modified copy
    */
   public Schedule atLeastOnceWithin(Duration time) {

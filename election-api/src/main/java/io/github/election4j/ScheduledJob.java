@@ -13,9 +13,9 @@ package io.github.election4j;
 public interface ScheduledJob {
 
   /**
-   * Performs one run of the job. Each run has its own thread, which is a virtual thread unless {@link
-   * ElectionBuilder#platformThreads()} is set. Begin and commit a transaction inside this method,
-   * because a hand-over does not wait for work on other threads.
+   * Performs one run of the job. Each run has its own thread, which is a virtual thread unless
+   * {@link ElectionBuilder#platformThreads()} is set. Begin and commit a transaction inside this
+   * method, because a hand-over does not wait for work on other threads.
    *
    * @param run the term and the scheduled time of this run; never null
    * @throws Exception if the run fails. The exception is logged at ERROR and counted in {@link

@@ -31,7 +31,8 @@ final class ServiceHosts {
   private final NameService names;
 
   /**
-   * The previous result of {@link #ids()}. These ids are tried again, so that a host remains a member even if its reverse lookup alternates between several names.
+   * The previous result of {@link #ids()}. These ids are tried again, so that a host remains a
+   * member even if its reverse lookup alternates between several names.
    */
   private volatile List<String> known = List.of();
 
@@ -91,7 +92,10 @@ final class ServiceHosts {
   }
 
   /**
-   * Returns the error for an unidentified address, or empty if the address may be skipped. The address is not skipped if it has no reverse DNS name, or has a name within this service. In those cases the cause may be a failing name server, which must not lead to members being removed from the cluster.
+   * Returns the error for an unidentified address, or empty if the address may be skipped. The
+   * address is not skipped if it has no reverse DNS name, or has a name within this service. In
+   * those cases the cause may be a failing name server, which must not lead to members being
+   * removed from the cluster.
    */
   private Optional<String> fault(String address, String name, boolean noneFound) {
     if (name.equals(address)) {

@@ -15,8 +15,8 @@ import java.util.List;
 final class SettingsRules {
 
   /**
-   * The maximum close timeout. The value is one and a half times the maximum task grace period, so that a
-   * valid close timeout exists for every valid grace period.
+   * The maximum close timeout. The value is one and a half times the maximum task grace period, so
+   * that a valid close timeout exists for every valid grace period.
    */
   private static final Duration MAX_CLOSE_TIMEOUT = Duration.ofMinutes(90);
 

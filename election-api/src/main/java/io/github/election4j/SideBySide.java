@@ -70,8 +70,9 @@ final class SideBySide {
   }
 
   /**
-   * Throws if the members would exceed the limit on open {@code Election} instances. The members are counted per
-   * engine class, not per engine instance, because the limit applies to the whole process.
+   * Throws if the members would exceed the limit on open {@code Election} instances. The members
+   * are counted per engine class, not per engine instance, because the limit applies to the whole
+   * process.
    */
   private static void requireRoom(Collection<ElectionBuilder> builders, Providers providers) {
     builders.stream()

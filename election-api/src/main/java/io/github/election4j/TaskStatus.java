@@ -9,8 +9,8 @@ import static java.util.Objects.requireNonNull;
 import java.util.Optional;
 
 /**
- * Information about a member's failed and hanging tasks, for probes and metrics: see {@link Election#tasks()}.
- * Immutable; no component is null.
+ * Information about a member's failed and hanging tasks, for probes and metrics: see {@link
+ * Election#tasks()}. Immutable; no component is null.
  *
  * @param failures how many runs have failed since the member started
  * @param failing whether work is not being done because of a failure. This is true during the delay
@@ -18,7 +18,8 @@ import java.util.Optional;
  *     after a task without such a policy has failed; and while the latest run of any {@linkplain
  *     Election#runJobIfLeader job} in this leadership has failed. All calls to {@link
  *     Election#runIfLeader} count as a single job
- * @param hanging whether a run is still in progress although the leadership has ended and the task grace period has expired
+ * @param hanging whether a run is still in progress although the leadership has ended and the task
+ *     grace period has expired
  * @param lastFailure the exception that the latest failed run threw
  * @since 0.1
  */

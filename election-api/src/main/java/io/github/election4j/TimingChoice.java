@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Holds the timing values that were set in a builder, and computes the remaining values. If the
- * user raises a single value, the other values must grow in proportion. Otherwise the combination would be invalid, or the remaining short timeouts would serve no purpose.
+ * user raises a single value, the other values must grow in proportion. Otherwise the combination
+ * would be invalid, or the remaining short timeouts would serve no purpose.
  *
  * <p>If the minimum election timeout is not set, it grows by the largest factor by which any value
  * was raised. All other values that are not set scale with the minimum election timeout.
@@ -23,7 +24,8 @@ final class TimingChoice {
   /**
    * The default timing, which applies if the user sets no timing value. The lease duration equals
    * the minimum election timeout, and tolerates a delay of about 0.7 s, which is well above the
-   * pauses of a garbage collector. The heartbeat interval is shorter than the election timeout in {@link Timing#LOCAL}, so a follower that uses that preset does not time out. In {@code
+   * pauses of a garbage collector. The heartbeat interval is shorter than the election timeout in
+   * {@link Timing#LOCAL}, so a follower that uses that preset does not time out. In {@code
    * StretchScoreTest}, a heartbeat interval of 200 ms causes more failovers, and a wider range of
    * election timeouts only makes a failover slower.
    */
@@ -36,7 +38,8 @@ final class TimingChoice {
 
   /**
    * The default grace period for scheduled jobs. The close timeout is derived from this period, and
-   * is short enough for a replica to stop within the default Kubernetes termination grace period of 30 s.
+   * is short enough for a replica to stop within the default Kubernetes termination grace period of
+   * 30 s.
    */
   private static final Duration JOB_GRACE = Duration.ofSeconds(15);
 
@@ -72,7 +75,10 @@ final class TimingChoice {
     handOverIsGiven = isGiven;
   }
 
-  /** Replaces the base timing, and sets the base lease duration to the minimum election timeout of {@code given}. */
+  /**
+   * Replaces the base timing, and sets the base lease duration to the minimum election timeout of
+   * {@code given}.
+   */
   void setBase(Timing given) {
     base = given;
     baseLease = given.minElectionTimeout();
@@ -141,7 +147,8 @@ final class TimingChoice {
   }
 
   /**
-   * Returns the effective task grace period. If the user has not set a grace period, the result is the default, capped at two thirds of the close timeout.
+   * Returns the effective task grace period. If the user has not set a grace period, the result is
+   * the default, capped at two thirds of the close timeout.
    */
   Duration taskGrace() {
     return graceOr(baseHandOver.taskGrace());
@@ -163,7 +170,8 @@ final class TimingChoice {
   }
 
   /**
-   * Returns the effective close timeout. If the user has not set a close timeout, the result is the default, raised if necessary to one and a half times the task grace period.
+   * Returns the effective close timeout. If the user has not set a close timeout, the result is the
+   * default, raised if necessary to one and a half times the task grace period.
    */
   Duration closeTimeout() {
     Duration usual = baseHandOver.closeTimeout();
@@ -215,7 +223,8 @@ final class TimingChoice {
 
   /**
    * A ratio that is stored as two durations, so that scaling rounds only once. The arithmetic uses
-   * nanoseconds, because {@link Duration#multipliedBy} loads {@code BigDecimal}, which would add 13 ms to process startup.
+   * nanoseconds, because {@link Duration#multipliedBy} loads {@code BigDecimal}, which would add 13
+   * ms to process startup.
    */
   private record Scale(Duration to, Duration from) {
 

@@ -39,7 +39,8 @@
  *   <li>{@link Election#close close()} hands over the leadership and stops this member.
  * </ul>
  *
- * <p>{@link ElectionBuilder} configures a member. A task uses its {@link Leadership} argument to check whether it may continue, and to get the fencing token.
+ * <p>{@link ElectionBuilder} configures a member. A task uses its {@link Leadership} argument to
+ * check whether it may continue, and to get the fencing token.
  *
  * <h2>Terminology</h2>
  *
@@ -54,8 +55,8 @@
  *   <dt>Quorum
  *   <dd>More than half of the voters. A leader needs a quorum to be elected and to keep leading.
  *   <dt>Term
- *   <dd>A number that increases with each election. The term serves as a fencing token: a database or
- *       other resource can reject requests with an older term.
+ *   <dd>A number that increases with each election. The term serves as a fencing token: a database
+ *       or other resource can reject requests with an older term.
  *   <dt>Lease
  *   <dd>The period for which a quorum has committed not to help any other member become active.
  *       Heartbeats renew the lease. An elected leader is <em>active</em> only while it holds a
@@ -80,13 +81,15 @@
  *
  * <p><b>Spelling.</b> Case, hyphens, dots and underscores are ignored in keys and in the prefix,
  * and the name of a builder method is also accepted as a key. It is an error if two spellings of
- * the same key have different values. Words such as {@code WIDE} are case-insensitive, and boolean settings are {@code true} or {@code false}. The environment variables that Kubernetes sets for a service,
- * such as {@code ELECTION_PORT}, are skipped.
+ * the same key have different values. Words such as {@code WIDE} are case-insensitive, and boolean
+ * settings are {@code true} or {@code false}. The environment variables that Kubernetes sets for a
+ * service, such as {@code ELECTION_PORT}, are skipped.
  *
  * <p><b>Lists.</b> Write {@code member}, {@code replicas} and {@code tls-pin} as one value, as a
- * YAML list, or with the indexed keys {@code member[0]}, {@code member[1]} and so on. Within a single value, commas, spaces or line breaks separate the entries, and a list with several entries may end with
- * a comma. Quotes or square brackets may enclose the list, and quotes may enclose each entry.
- * Semicolons, empty entries and unpaired quotes are refused.
+ * YAML list, or with the indexed keys {@code member[0]}, {@code member[1]} and so on. Within a
+ * single value, commas, spaces or line breaks separate the entries, and a list with several entries
+ * may end with a comma. Quotes or square brackets may enclose the list, and quotes may enclose each
+ * entry. Semicolons, empty entries and unpaired quotes are refused.
  *
  * <p>A list that looks truncated is also refused, because a member whose list contains only that
  * member would form a cluster of its own. A list looks truncated if a comma follows its only entry,

@@ -16,9 +16,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A transport that sends and receives plain byte arrays. Implementing this interface is the easiest way to run elections over a web server,
- * a message broker or an RPC library. Implement {@link #name}, {@link #call} and {@link #serve},
- * and use the class like any other {@link TransportProvider}.
+ * A transport that sends and receives plain byte arrays. Implementing this interface is the easiest
+ * way to run elections over a web server, a message broker or an RPC library. Implement {@link
+ * #name}, {@link #call} and {@link #serve}, and use the class like any other {@link
+ * TransportProvider}.
  *
  * <p>The library encodes the messages, matches each reply to its request, enforces timeouts, and
  * rejects malformed or oversized messages. All features work over such a transport, including the
@@ -37,11 +38,12 @@ public interface ByteTransport extends TransportProvider {
 
   /**
    * Sends a request and waits for the reply. Each call has its own thread, which is usually a
-   * virtual thread. The library interrupts that thread when the timeout has passed or the {@code Election} is closed. The method must also work without {@link #serve}, because the {@code election} command
-   * sends requests but does not serve any.
+   * virtual thread. The library interrupts that thread when the timeout has passed or the {@code
+   * Election} is closed. The method must also work without {@link #serve}, because the {@code
+   * election} command sends requests but does not serve any.
    *
-   * @param address the receiver's address, as in the list of members. Resolve the address in each call,
-   *     because a host name can move to another machine
+   * @param address the receiver's address, as in the list of members. Resolve the address in each
+   *     call, because a host name can move to another machine
    * @param request the bytes for the receiver's {@link Handler}
    * @param timeout how long the library waits for the reply; positive
    * @return the bytes that the handler returned; null if no reply arrived
@@ -51,7 +53,8 @@ public interface ByteTransport extends TransportProvider {
 
   /**
    * Starts listening at an address and passing the received requests to a handler. Returns as soon
-   * as requests can be received. This method is called only once for all {@code Election} instances in a process that have the same address and the same {@linkplain #name transport name}.
+   * as requests can be received. This method is called only once for all {@code Election} instances
+   * in a process that have the same address and the same {@linkplain #name transport name}.
    *
    * <p><b>Fail if another process already serves the address,</b> if the transport can detect this.
    * Two processes with the same address act as the same member, so two leaders can be active.
@@ -59,13 +62,16 @@ public interface ByteTransport extends TransportProvider {
    * @param address this member's address
    * @param handler answers the requests. The handler may block, so give each request its own thread
    * @return a handle whose {@code close} method stops serving and frees the address within a
-   *     second; never null. The library closes the handle once, when the last {@code Election} at the address is closed
+   *     second; never null. The library closes the handle once, when the last {@code Election} at
+   *     the address is closed
    * @throws Exception if the address cannot be served
    */
   AutoCloseable serve(String address, Handler handler) throws Exception;
 
   /**
-   * Returns the size of the largest request or reply that this transport can carry. The library never sends a larger message. A small limit restricts the number of members, because the member list must fit into one message. All members must have the same limit.
+   * Returns the size of the largest request or reply that this transport can carry. The library
+   * never sends a larger message. A small limit restricts the number of members, because the member
+   * list must fit into one message. All members must have the same limit.
    *
    * @return a constant size of at least {@link #MIN_MESSAGE_BYTES}; by default {@link
    *     WireLimits#MAX_MESSAGE_BYTES}
@@ -74,7 +80,10 @@ public interface ByteTransport extends TransportProvider {
     return WireLimits.MAX_MESSAGE_BYTES;
   }
 
-  /** {@inheritDoc} The default implementation wraps this byte transport in the library's adapter. Do not override this method. */
+  /**
+   * {@inheritDoc} The default implementation wraps this byte transport in the library's adapter. Do
+   * not override this method.
+   */
   @Override
   default Transport open(TransportContext context) throws IOException {
     return ByteAdapter.open(this, context);
@@ -113,7 +122,9 @@ public interface ByteTransport extends TransportProvider {
   }
 
   /**
-   * What a transport has verified about the sender of a request. Immutable. For example, if a sender has presented a secret that all members share, use {@code Caller.at(address).asMember()}.
+   * What a transport has verified about the sender of a request. Immutable. For example, if a
+   * sender has presented a secret that all members share, use {@code
+   * Caller.at(address).asMember()}.
    *
    * @since 0.1
    */
@@ -157,7 +168,8 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Returns a copy of this caller that is authenticated as the given member. Requests from this caller that claim a different member id are refused.
+     * Returns a copy of this caller that is authenticated as the given member. Requests from this
+     * caller that claim a different member id are refused.
      *
      * @param id the authenticated member id; not null
      * @return a new caller

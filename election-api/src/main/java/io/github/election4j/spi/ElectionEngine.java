@@ -23,8 +23,8 @@ import java.util.Set;
 public interface ElectionEngine {
 
   /**
-   * Starts a member. Blocks until the member's vote record has been read and its address is bound; does not wait
-   * for a leader.
+   * Starts a member. Blocks until the member's vote record has been read and its address is bound;
+   * does not wait for a leader.
    *
    * @param plan the member to start, checked by the builder; not null
    * @return a running member; never null
@@ -50,7 +50,8 @@ public interface ElectionEngine {
   }
 
   /**
-   * Starts a member with options. The builder calls this method. The default implementation never lengthens the plan's timeouts, which is always safe.
+   * Starts a member with options. The builder calls this method. The default implementation never
+   * lengthens the plan's timeouts, which is always safe.
    *
    * @param plan the member to start, checked by the builder; not null
    * @param options further settings, checked by the builder; not null
@@ -101,7 +102,8 @@ public interface ElectionEngine {
    *
    * @param stateDirectory checked by the caller; not null
    * @return the groups that have a record, sorted
-   * @throws ElectionException as for {@link Election#groupsOnRecord}, or if this engine cannot list groups
+   * @throws ElectionException as for {@link Election#groupsOnRecord}, or if this engine cannot list
+   *     groups
    */
   default List<String> groupsOnRecord(Path stateDirectory) throws ElectionException {
     throw new ElectionException("this engine cannot list groups; upgrade election-core");

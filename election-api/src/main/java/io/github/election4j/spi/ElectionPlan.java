@@ -78,7 +78,8 @@ public record ElectionPlan(
    *     joins
    * @param rehearse whether the engine may warm up the failover code, see {@link
    *     io.github.election4j.ElectionBuilder#rehearse}; an engine may ignore this flag
-   * @param observers the providers that create the member's monitoring plug-ins, each on its own thread
+   * @param observers the providers that create the member's monitoring plug-ins, each on its own
+   *     thread
    * @since 0.1
    * @hidden
    */
@@ -148,8 +149,8 @@ public record ElectionPlan(
     record Directory(Path directory) implements Storage {}
 
     /**
-     * Keeps the vote record only in memory, so after a restart the member may vote a second time in a
-     * term.
+     * Keeps the vote record only in memory, so after a restart the member may vote a second time in
+     * a term.
      *
      * @since 0.1
      * @hidden

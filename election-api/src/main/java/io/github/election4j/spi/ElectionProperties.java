@@ -31,8 +31,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads a member's settings from a {@link PropertySource}, and reports all errors to that
- * source. This class is for tools that have their own source, such as the {@code election} command;
+ * Reads a member's settings from a {@link PropertySource}, and reports all errors to that source.
+ * This class is for tools that have their own source, such as the {@code election} command;
  * applications call {@link Election#builderFrom(Function)}. No argument may be null.
  *
  * @since 0.1
@@ -90,8 +90,8 @@ public final class ElectionProperties {
   }
 
   /**
-   * Reads a replica's settings, and rejects properties that apply only to persistent members. The builder
-   * itself refuses the remaining settings that a replica would ignore, such as a priority.
+   * Reads a replica's settings, and rejects properties that apply only to persistent members. The
+   * builder itself refuses the remaining settings that a replica would ignore, such as a priority.
    */
   private static ElectionBuilder replica(PropertySource properties) {
     refuseWithReplicas(properties, "id", "a replica's id is its address");
@@ -248,7 +248,8 @@ public final class ElectionProperties {
    * rpcTimeout}.
    *
    * @param setting as in {@link Fault#setting()}
-   * @return the property key. The key is {@code member} for a member's attribute, such as its address. Free text that does not match any setting is returned unchanged
+   * @return the property key. The key is {@code member} for a member's attribute, such as its
+   *     address. Free text that does not match any setting is returned unchanged
    */
   public static String keyOf(String setting) {
     return Settings.keyOf(setting)
@@ -272,7 +273,8 @@ public final class ElectionProperties {
   }
 
   /**
-   * Creates the builder from the property {@code member}, which lists all members if this is an initial member, or only this member if it is joining. Returns empty if an error was reported.
+   * Creates the builder from the property {@code member}, which lists all members if this is an
+   * initial member, or only this member if it is joining. Returns empty if an error was reported.
    */
   private static Optional<ElectionBuilder> listed(
       PropertySource properties, String id, UnaryOperator<List<Member>> rank) {

@@ -9,7 +9,8 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Decodes UTF-8. If the input is not UTF-8, this class throws an exception whose message states the probable encoding.
+ * Decodes UTF-8. If the input is not UTF-8, this class throws an exception whose message states the
+ * probable encoding.
  */
 final class Encodings {
 

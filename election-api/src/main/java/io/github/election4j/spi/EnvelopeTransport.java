@@ -11,13 +11,17 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A transport that also carries {@linkplain Envelope envelopes}. This interface is optional, because leader election does not use envelopes. However, members whose transport does not implement this interface do not keep
- * records of their {@linkplain io.github.election4j.Election#schedule scheduled jobs}, so a
- * failover can lose or repeat a tick, and a job that uses {@code atLeastOnceWithin} runs again after each hand-over even if it had finished. Such a member logs a warning when its first job is scheduled. A {@link
- * ByteTransport} carries envelopes without implementing this interface.
+ * A transport that also carries {@linkplain Envelope envelopes}. This interface is optional,
+ * because leader election does not use envelopes. However, members whose transport does not
+ * implement this interface do not keep records of their {@linkplain
+ * io.github.election4j.Election#schedule scheduled jobs}, so a failover can lose or repeat a tick,
+ * and a job that uses {@code atLeastOnceWithin} runs again after each hand-over even if it had
+ * finished. Such a member logs a warning when its first job is scheduled. A {@link ByteTransport}
+ * carries envelopes without implementing this interface.
  *
- * <p>An implementation passes envelopes from other members to {@link RequestHandler#exchange}, with the same {@link RequestHandler.Origin} that it uses for requests from those members. An envelope that is awaiting its
- * reply must not delay any request.
+ * <p>An implementation passes envelopes from other members to {@link RequestHandler#exchange}, with
+ * the same {@link RequestHandler.Origin} that it uses for requests from those members. An envelope
+ * that is awaiting its reply must not delay any request.
  *
  * @since 0.1
  */
@@ -33,8 +37,9 @@ public interface EnvelopeTransport extends Transport {
    * @param timeout how long to wait for the reply in total, including the time to connect; positive
    * @return a future for the reply, which may complete on any thread. The future fails with {@link
    *     UnsupportedOperationException} if the other member is known not to accept envelopes,
-   *     because that member runs an early pre-release version (previews 1 to 6) or its handler has failed
-   *     with that exception. Whenever {@link #call} would throw, the future fails with a different exception
+   *     because that member runs an early pre-release version (previews 1 to 6) or its handler has
+   *     failed with that exception. Whenever {@link #call} would throw, the future fails with a
+   *     different exception
    */
   CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout);
 

@@ -25,7 +25,8 @@ public final class ForeignPeerException extends IOException {
    * Creates an exception that describes the member that was found.
    *
    * @param message identifies the member that was found and the member that was expected; not null
-   * @param otherGroup true for a member of a different group, false for an unexpected member of this group
+   * @param otherGroup true for a member of a different group, false for an unexpected member of
+   *     this group
    */
   public ForeignPeerException(String message, boolean otherGroup) {
     super(message);

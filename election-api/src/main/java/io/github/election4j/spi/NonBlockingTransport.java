@@ -19,12 +19,14 @@ import java.util.concurrent.ExecutionException;
  * Renewing the lease then does not depend on any other thread: the thread that creates a heartbeat
  * also writes it to the network, and the thread that reads the reply also delivers the reply.
  *
- * <p>This interface is optional: {@link Transport#call} and {@link Transport#close} are sufficient for leader election. The rules that {@link #peersChanged} and {@link #close} specify for calls also
- * apply to requests sent with {@link #send}.
+ * <p>This interface is optional: {@link Transport#call} and {@link Transport#close} are sufficient
+ * for leader election. The rules that {@link #peersChanged} and {@link #close} specify for calls
+ * also apply to requests sent with {@link #send}.
  *
- * <p>Such a transport passes requests from other members to {@link RequestHandler#receive} instead of
- * {@link RequestHandler#handle}. If the transport's threads have died, the transport calls {@link
- * RequestHandler#failed}, so that the member does not keep running without a working transport.
+ * <p>Such a transport passes requests from other members to {@link RequestHandler#receive} instead
+ * of {@link RequestHandler#handle}. If the transport's threads have died, the transport calls
+ * {@link RequestHandler#failed}, so that the member does not keep running without a working
+ * transport.
  *
  * @since 0.1
  */
@@ -34,9 +36,11 @@ public interface NonBlockingTransport extends Transport {
    * Sends a request and returns without blocking. The method does not wait for a connection, a name
    * service, a congested network or another caller. The receiver is called exactly once: on a
    * thread of the transport, on the calling thread if the request fails at once, or on the thread
-   * that closes the transport. The transport holds no lock during that call, so a receiver may send requests or close the transport.
+   * that closes the transport. The transport holds no lock during that call, so a receiver may send
+   * requests or close the transport.
    *
-   * <p>May be called from any thread, even before {@link #serve}. The method ignores the calling thread's interrupt status and does not clear it; an interrupt does not affect other requests.
+   * <p>May be called from any thread, even before {@link #serve}. The method ignores the calling
+   * thread's interrupt status and does not clear it; an interrupt does not affect other requests.
    *
    * @param member the member to send the request to; its address is resolved again for each new
    *     connection; not null

@@ -14,10 +14,12 @@ import java.util.Optional;
 
 /**
  * An occurrence that a member reports to its monitoring plug-ins. Observations include all events
- * that listeners receive, and details that only operators need. Observations are immutable; no component is
- * null. The member measures durations on the monotonic clock, so a late delivery does not affect the reported durations.
+ * that listeners receive, and details that only operators need. Observations are immutable; no
+ * component is null. The member measures durations on the monotonic clock, so a late delivery does
+ * not affect the reported durations.
  *
- * <p>Later versions may add subtypes, so a {@code switch} over an {@code Observation} needs a {@code default}.
+ * <p>Later versions may add subtypes, so a {@code switch} over an {@code Observation} needs a
+ * {@code default}.
  *
  * @since 0.1
  */
@@ -50,8 +52,8 @@ public sealed interface Observation {
   }
 
   /**
-   * An activity has started. A second observation follows when the activity ends, although either observation may be
-   * dropped. At most one activity of each kind runs at a time.
+   * An activity has started. A second observation follows when the activity ends, although either
+   * observation may be dropped. At most one activity of each kind runs at a time.
    *
    * @param term the member's term
    * @param activity the activity
@@ -121,7 +123,8 @@ public sealed interface Observation {
   }
 
   /**
-   * A durable write of the vote record has ended. Each vote needs such a write, so an election waits for the slowest disk among the voters that form the majority.
+   * A durable write of the vote record has ended. Each vote needs such a write, so an election
+   * waits for the slowest disk among the voters that form the majority.
    *
    * @param term the member's term
    * @param durable whether the record is durable; if not, the member has failed
@@ -173,13 +176,14 @@ public sealed interface Observation {
   }
 
   /**
-   * This member has refused a peer's request, for example a vote request that arrived while this member had a leader, or a request from a sender that this member does not accept.
+   * This member has refused a peer's request, for example a vote request that arrived while this
+   * member had a leader, or a request from a sender that this member does not accept.
    *
    * @param term the member's term
    * @param sender the sender's id as stated in the request, not authenticated
    * @param origin the source of the request, as human-readable text
-   * @param verdict the reason for the refusal; empty if the sender id in the request does not match the peer at the
-   *     other end of the connection
+   * @param verdict the reason for the refusal; empty if the sender id in the request does not match
+   *     the peer at the other end of the connection
    * @since 0.1
    */
   record RequestRefused(long term, String sender, String origin, Optional<Verdict> verdict)
@@ -194,9 +198,9 @@ public sealed interface Observation {
   }
 
   /**
-   * Observations were dropped at this point in the sequence, because this monitoring plug-in was too slow. At most
-   * 1,024 observations are queued for a plug-in. Observations of a gained or lost leadership, and
-   * the observation that the member has stopped, are never dropped.
+   * Observations were dropped at this point in the sequence, because this monitoring plug-in was
+   * too slow. At most 1,024 observations are queued for a plug-in. Observations of a gained or lost
+   * leadership, and the observation that the member has stopped, are never dropped.
    *
    * @param term the member's term at the last dropped observation
    * @param count the number of dropped observations, at least 1

@@ -16,14 +16,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A replica list of the form {@code kubernetes:SELECTOR:PORT}, with the {@link PodSource} that lists the matching pods.
+ * A replica list of the form {@code kubernetes:SELECTOR:PORT}, with the {@link PodSource} that
+ * lists the matching pods.
  */
 record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6)
     implements ReplicaSource {
 
   /**
-   * Matches the {@code kubernetes:} prefix, which marks a replica list as a pod query. If only a port follows the colon, as in {@code
-   * kubernetes:7400}, then "kubernetes" is a host name and the pattern does not match.
+   * Matches the {@code kubernetes:} prefix, which marks a replica list as a pod query. If only a
+   * port follows the colon, as in {@code kubernetes:7400}, then "kubernetes" is a host name and the
+   * pattern does not match.
    */
   private static final Pattern PREFIX =
       Pattern.compile("kubernetes:(?!\\d+\\s*(,|$))", Pattern.CASE_INSENSITIVE);
@@ -49,7 +51,8 @@ record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6
   }
 
   /**
-   * Loads the {@link PodSource} from the same class loaders as the other services. The module's Javadoc lists those class loaders.
+   * Loads the {@link PodSource} from the same class loaders as the other services. The module's
+   * Javadoc lists those class loaders.
    */
   private static PodSource load() {
     ModuleLayer layer = PodSource.class.getModule().getLayer();
@@ -94,7 +97,9 @@ record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6
   }
 
   /**
-   * Returns one entry per pod, using the pod's address in the preferred family (IPv4 or IPv6). For safety, no pod may be omitted, so if a pod has no address in that family, its address in the other family is used.
+   * Returns one entry per pod, using the pod's address in the preferred family (IPv4 or IPv6). For
+   * safety, no pod may be omitted, so if a pod has no address in that family, its address in the
+   * other family is used.
    */
   List<Pod> lookUp() {
     Map<String, Pod> byUid = new LinkedHashMap<>();

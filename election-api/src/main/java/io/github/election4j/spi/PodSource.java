@@ -12,7 +12,8 @@ import java.util.List;
  * {@code election-kubernetes} provides this interface as a service; applications neither call nor
  * implement it. Creating an instance must not block or fail. Thread-safe.
  *
- * <p>The message of each {@code IOException} is shown to the user, so the message must state the cause and the remedy, and must not contain secrets.
+ * <p>The message of each {@code IOException} is shown to the user, so the message must state the
+ * cause and the remedy, and must not contain secrets.
  *
  * @since 0.1
  */
@@ -49,7 +50,8 @@ public interface PodSource {
   OwnPod ownPod() throws IOException;
 
   /**
-   * Lists the pods in this process's namespace that may be running a replica. Blocks while waiting for the API server.
+   * Lists the pods in this process's namespace that may be running a replica. Blocks while waiting
+   * for the API server.
    *
    * <p>For safety, the result must be a snapshot of one instant during this call. A pod that has
    * appeared in a result must appear in every later result, for as long as a process can run in the
@@ -62,9 +64,9 @@ public interface PodSource {
    * @param port the port to use in each address
    * @return one entry for each address of each pod
    * @throws java.nio.file.AccessDeniedException if the API server refuses the pod's token (status
-   *     401), which happens after the pod has been deleted. No other failure has this type, not even a
-   *     missing permission (403) or an unreadable token file, because a leader may hand over in
-   *     response to this exception
+   *     401), which happens after the pod has been deleted. No other failure has this type, not
+   *     even a missing permission (403) or an unreadable token file, because a leader may hand over
+   *     in response to this exception
    * @throws IOException if the pods cannot be listed for any other reason
    */
   List<Pod> list(String selector, int port) throws IOException;

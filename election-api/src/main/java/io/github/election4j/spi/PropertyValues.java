@@ -184,8 +184,8 @@ public final class PropertyValues {
 
   /**
    * Decodes the contents of a file that a property refers to. If the bytes are not UTF-8, the
-   * exception's message is meant to be appended to the file name, as in "is in UTF-16;
-   * expected ...". The messages of the other parsers contain only the expected form.
+   * exception's message is meant to be appended to the file name, as in "is in UTF-16; expected
+   * ...". The messages of the other parsers contain only the expected form.
    *
    * @param bytes UTF-8, with or without a byte-order mark
    * @return the text without the mark

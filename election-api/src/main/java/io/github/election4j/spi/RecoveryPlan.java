@@ -18,7 +18,8 @@ import java.util.OptionalInt;
  * @param longestLease the longest lease duration that any member of the lost cluster may have asked
  *     for
  * @param era the era (a range of 2^40 terms) of the recovered cluster. Normally empty, which
- *     selects the era that follows the era of the stored term. An era is specified if the vote record is incorrect; in that case only the member's identity is read from the record
+ *     selects the era that follows the era of the stored term. An era is specified if the vote
+ *     record is incorrect; in that case only the member's identity is read from the record
  * @since 0.1
  * @hidden
  */

@@ -32,8 +32,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The source of the addresses of all replicas: a DNS name, a fixed list, the pods that match a label selector, or a supplier. Immutable. This class is for the engine and for tools; applications call {@link
- * io.github.election4j.ElectionBuilder#replicas}.
+ * The source of the addresses of all replicas: a DNS name, a fixed list, the pods that match a
+ * label selector, or a supplier. Immutable. This class is for the engine and for tools;
+ * applications call {@link io.github.election4j.ElectionBuilder#replicas}.
  *
  * @since 0.1
  * @hidden
@@ -211,7 +212,8 @@ public final class ReplicaList {
 
   /**
    * Returns the replicas whose addresses belong to this machine. A new pod or container is not
-   * listed yet, so if no listed address is local, the address to which the machine's host name resolves is used. Blocks during name lookups.
+   * listed yet, so if no listed address is local, the address to which the machine's host name
+   * resolves is used. Blocks during name lookups.
    *
    * @param listed a result of {@link #members}, or empty if the lookup has failed; not null
    * @return the local replicas, in the given order; empty if there are none
@@ -253,7 +255,8 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns whether the addresses are a fixed list, which may include processes that are not running.
+   * Returns whether the addresses are a fixed list, which may include processes that are not
+   * running.
    *
    * @return false for a DNS name, for pods and for a supplier
    */
@@ -265,8 +268,8 @@ public final class ReplicaList {
    * Returns how far the result of a lookup may lag behind the running processes.
    *
    * @return by default 0 for a fixed list, for pods and for {@code localhost}, and 70 s for a
-   *     supplier. For a DNS name, the default is 40 s plus the time for which the JVM caches addresses,
-   *     which is assumed to be at least 30 s
+   *     supplier. For a DNS name, the default is 40 s plus the time for which the JVM caches
+   *     addresses, which is assumed to be at least 30 s
    * @throws IllegalStateException if this is a DNS name, and the JDK caches addresses forever
    */
   public Duration staleness() {
@@ -274,7 +277,9 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns a copy that prefers IPv6 addresses when a DNS name or a pod has both IPv4 and IPv6 addresses. Call this method before {@link #checkedBy}, because the copy does not keep this list's checks.
+   * Returns a copy that prefers IPv6 addresses when a DNS name or a pod has both IPv4 and IPv6
+   * addresses. Call this method before {@link #checkedBy}, because the copy does not keep this
+   * list's checks.
    *
    * @return the copy; this instance for a fixed list and for a supplier
    */

@@ -35,7 +35,10 @@ sealed interface ReplicaSource
     return List.of();
   }
 
-  /** Returns the port that all replicas use, for a source whose lookup yields IP addresses without ports. Returns empty for other sources. */
+  /**
+   * Returns the port that all replicas use, for a source whose lookup yields IP addresses without
+   * ports. Returns empty for other sources.
+   */
   default Optional<String> sharedPort() {
     return Optional.empty();
   }

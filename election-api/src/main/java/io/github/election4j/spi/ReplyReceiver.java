@@ -11,7 +11,8 @@ import java.time.Duration;
 /**
  * Receives the result of {@link NonBlockingTransport#send}: exactly one of {@link #replied(Reply)},
  * {@link #replied(Reply, Runnable)} and {@link #failed} is called, once. The caller is often the
- * thread that reads all replies, so no method may block. If a method throws, the exception is logged and otherwise ignored.
+ * thread that reads all replies, so no method may block. If a method throws, the exception is
+ * logged and otherwise ignored.
  *
  * <p>A leader repeatedly sends the same heartbeat and gets the same reply. As an optimization, a
  * transport may resend such a request periodically on the leader's behalf, and combine the repeated
@@ -48,9 +49,9 @@ public interface ReplyReceiver {
   }
 
   /**
-   * Receives the reply to a request that the transport will now resend periodically. The same
-   * reply applies to each resent request, and the transport calls {@link #repliedAgain} each time
-   * the other member confirms the request.
+   * Receives the reply to a request that the transport will now resend periodically. The same reply
+   * applies to each resent request, and the transport calls {@link #repliedAgain} each time the
+   * other member confirms the request.
    *
    * @param reply the reply; not null
    * @param end stops the resending. Any thread may run this action, and the action does not block.
@@ -63,8 +64,9 @@ public interface ReplyReceiver {
   }
 
   /**
-   * Reports that the transport has resent this request, and that the other member has confirmed the request again. A leader extends its lease in response to this call, so a transport must uphold the
-   * guarantee of {@link RequestHandler.Answer#replyAgain}.
+   * Reports that the transport has resent this request, and that the other member has confirmed the
+   * request again. A leader extends its lease in response to this call, so a transport must uphold
+   * the guarantee of {@link RequestHandler.Answer#replyAgain}.
    *
    * @param sentNanos {@link System#nanoTime}, read before the request was resent
    */
@@ -73,8 +75,8 @@ public interface ReplyReceiver {
   /**
    * Reports that the transport has stopped resending this request, because the other member has
    * cancelled the resending or no longer confirms the request, or because the connection was lost.
-   * Until this call, the leader relies on the transport and does not itself send heartbeats to that member. This method is
-   * not called if this receiver has stopped the resending itself.
+   * Until this call, the leader relies on the transport and does not itself send heartbeats to that
+   * member. This method is not called if this receiver has stopped the resending itself.
    */
   default void repliesNoMore() {}
 }

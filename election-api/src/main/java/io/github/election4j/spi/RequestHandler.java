@@ -23,21 +23,24 @@ public interface RequestHandler {
 
   /**
    * Answers a request. This method may block. A peer's request takes about as long as an fsync, and
-   * an admin command ({@link io.github.election4j.wire.ControlRequest}) blocks until the command has been carried out, which may take seconds. A transport should therefore call this method from several
-   * threads concurrently.
+   * an admin command ({@link io.github.election4j.wire.ControlRequest}) blocks until the command
+   * has been carried out, which may take seconds. A transport should therefore call this method
+   * from several threads concurrently.
    *
    * @param request the request, already checked by the codec; not null
    * @param origin the source of the request; not null
    * @return the reply to send back; never null
-   * @throws RequestRefusedException if there is no reply: the member is closed or failed. If possible, the transport notifies the caller that there will be no reply; otherwise it lets the call time out
+   * @throws RequestRefusedException if there is no reply: the member is closed or failed. If
+   *     possible, the transport notifies the caller that there will be no reply; otherwise it lets
+   *     the call time out
    */
   Reply handle(Request request, Origin origin) throws RequestRefusedException;
 
   /**
    * Accepts a request and returns without blocking. This method is for non-blocking transports,
-   * which call it on the thread that reads all requests. The reply is passed to {@code answer} exactly
-   * once, from any thread, possibly before this method returns. If this method throws, the request
-   * is treated as refused.
+   * which call it on the thread that reads all requests. The reply is passed to {@code answer}
+   * exactly once, from any thread, possibly before this method returns. If this method throws, the
+   * request is treated as refused.
    *
    * <p>The default implementation calls {@link #handle} on a separate thread.
    *
@@ -66,12 +69,15 @@ public interface RequestHandler {
   }
 
   /**
-   * Reports that the transport has failed permanently, which means that it will not deliver any more requests and must be closed. The member then stops taking part in elections. Call this method at most once,
-   * on the failed thread, <em>before</em> the transport stops listening. A transport that cannot fail in this way never calls this method.
+   * Reports that the transport has failed permanently, which means that it will not deliver any
+   * more requests and must be closed. The member then stops taking part in elections. Call this
+   * method at most once, on the failed thread, <em>before</em> the transport stops listening. A
+   * transport that cannot fail in this way never calls this method.
    *
    * <p>The method returns when the member has stopped being active and its tasks have ended, or
-   * when the member's lease would have expired. The method may therefore block for one lease duration, or for two if the member is unresponsive. Do not call this method from within {@code send} or
-   * {@code peersChanged}, which run on threads shared by all {@code Election} instances.
+   * when the member's lease would have expired. The method may therefore block for one lease
+   * duration, or for two if the member is unresponsive. Do not call this method from within {@code
+   * send} or {@code peersChanged}, which run on threads shared by all {@code Election} instances.
    *
    * @param reason a description of the failure; not null
    */
@@ -80,8 +86,8 @@ public interface RequestHandler {
   /**
    * Reports an indication that a peer's process has terminated, such as a refused connection.
    * Returns immediately. The engine decides how to react. Each transport reports the kinds of
-   * {@link Evidence} that it can detect; a transport that cannot detect any evidence never calls this
-   * method.
+   * {@link Evidence} that it can detect; a transport that cannot detect any evidence never calls
+   * this method.
    *
    * @param memberId the id that the peer claimed, or the id under which the transport contacted the
    *     peer; not null
@@ -93,16 +99,17 @@ public interface RequestHandler {
    * Reports that a connection with a peer has been re-established, after the peer was reported to
    * {@link #suspect} or a connection was lost. This call clears the suspicion, and the member sends
    * its configuration to the peer. Returns immediately. A transport that {@linkplain ReplyReceiver
-   * resends requests} must call this method, because a leader rarely sends heartbeats to a suspected peer as long as the transport is resending heartbeats to the other peers.
+   * resends requests} must call this method, because a leader rarely sends heartbeats to a
+   * suspected peer as long as the transport is resending heartbeats to the other peers.
    *
    * @param memberId the id of the peer; not null
    */
   default void acquit(String memberId) {}
 
   /**
-   * Reports that a peer's own host refuses connections, which indicates that no process is listening at the peer's address.
-   * Returns immediately. Call this method before reporting {@link Evidence#CONNECT_REFUSED}, and
-   * only if all of these conditions hold:
+   * Reports that a peer's own host refuses connections, which indicates that no process is
+   * listening at the peer's address. Returns immediately. Call this method before reporting {@link
+   * Evidence#CONNECT_REFUSED}, and only if all of these conditions hold:
    *
    * <ul>
    *   <li>Every address of the peer's host name has refused the connection.
@@ -168,12 +175,15 @@ public interface RequestHandler {
      * the handler reads is then no earlier than the send time of any repetition that is ever
      * confirmed to the caller.
      *
-     * <p>The guarantee must hold no matter which messages are lost or delayed, and no matter when a thread is descheduled. The answer to a repetition should therefore identify the requests being confirmed, and the absence of a refusal must never be treated as a confirmation. {@code
+     * <p>The guarantee must hold no matter which messages are lost or delayed, and no matter when a
+     * thread is descheduled. The answer to a repetition should therefore identify the requests
+     * being confirmed, and the absence of a refusal must never be treated as a confirmation. {@code
      * again} may still run during or shortly after the action, but that repetition is not
      * confirmed. {@code TransportContract} in the test kit checks the guarantee with real threads.
      *
      * @param reply the reply; not null
-     * @param again runs on a transport thread before each repetition is confirmed, for one repetition at a time; must not block; not null
+     * @param again runs on a transport thread before each repetition is confirmed, for one
+     *     repetition at a time; must not block; not null
      * @return the action that stops the confirmation of further repetitions; never null
      */
     default Runnable replyAgain(Reply reply, Runnable again) {
@@ -182,9 +192,9 @@ public interface RequestHandler {
     }
 
     /**
-     * Computes the reply on a thread that may block, and sends the reply. The default implementation uses
-     * a virtual thread. A transport that tracks its threads starts a thread of its own, which
-     * {@link Transport#close} interrupts and waits for.
+     * Computes the reply on a thread that may block, and sends the reply. The default
+     * implementation uses a virtual thread. A transport that tracks its threads starts a thread of
+     * its own, which {@link Transport#close} interrupts and waits for.
      *
      * @param work returns the reply, or refuses like {@link RequestHandler#handle}; not null
      */
@@ -231,7 +241,8 @@ public interface RequestHandler {
    * @param address the address, as human-readable text
    * @param loopback whether the request came from the same machine, without a network. False if the
    *     transport cannot be sure, because loopback callers may send admin commands
-   * @param speaker the peer on the connection; the handler refuses a request that claims a different sender
+   * @param speaker the peer on the connection; the handler refuses a request that claims a
+   *     different sender
    * @since 0.1
    */
   record Origin(String address, boolean loopback, Speaker speaker) {

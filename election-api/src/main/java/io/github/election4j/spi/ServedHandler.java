@@ -19,10 +19,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Calls a transport's {@link RequestHandler} as the {@link Transport} contract requires: only after {@link
- * #serve}, concurrently for concurrent requests, and never after {@link #close} has returned. If
- * the handler throws an exception, the request is refused. This class is an optional helper for
- * blocking transports.
+ * Calls a transport's {@link RequestHandler} as the {@link Transport} contract requires: only after
+ * {@link #serve}, concurrently for concurrent requests, and never after {@link #close} has
+ * returned. If the handler throws an exception, the request is refused. This class is an optional
+ * helper for blocking transports.
  *
  * <p>All methods are thread-safe, and none takes a lock.
  *
@@ -30,7 +30,10 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class ServedHandler {
 
-  /** The maximum number of requests in progress, which is far more than the other members send concurrently. */
+  /**
+   * The maximum number of requests in progress, which is far more than the other members send
+   * concurrently.
+   */
   private static final int MAX_UNDER_WAY = 1_000;
 
   /**
@@ -53,7 +56,9 @@ public final class ServedHandler {
   private final AtomicReference<RequestHandler> handler = new AtomicReference<>(NOT_YET);
   private final Set<Handling> underWay = ConcurrentHashMap.newKeySet();
 
-  /** A handler call that is in progress. The latch {@code end} is released when the call returns. */
+  /**
+   * A handler call that is in progress. The latch {@code end} is released when the call returns.
+   */
   private record Handling(Thread thread, CountDownLatch end) {}
 
   /** Creates an instance that refuses all requests until {@link #serve} is called. */
@@ -132,7 +137,8 @@ public final class ServedHandler {
   }
 
   /**
-   * Notifies the handler, if a handler is set, that the transport has failed permanently: see {@link RequestHandler#failed}. Blocks until the handler returns.
+   * Notifies the handler, if a handler is set, that the transport has failed permanently: see
+   * {@link RequestHandler#failed}. Blocks until the handler returns.
    *
    * @param reason a description of the failure; not null
    */
@@ -141,8 +147,9 @@ public final class ServedHandler {
   }
 
   /**
-   * Stops calling the handler and waits for running calls, for at most 0.9 s. When invoked from within the handler, this method does not wait for the enclosing handler call. Idempotent. If the
-   * calling thread is interrupted, the method stops waiting and restores the interrupt status.
+   * Stops calling the handler and waits for running calls, for at most 0.9 s. When invoked from
+   * within the handler, this method does not wait for the enclosing handler call. Idempotent. If
+   * the calling thread is interrupted, the method stops waiting and restores the interrupt status.
    */
   public void close() {
     handler.set(CLOSED);

@@ -8,8 +8,8 @@ import java.util.Set;
 
 /**
  * The peer at the other end of the connection on which a request arrived, as far as the transport
- * can identify that peer. A transport merely reports the peer's identity. The engine decides
- * which requests the peer may send, by the same rules for all transports.
+ * can identify that peer. A transport merely reports the peer's identity. The engine decides which
+ * requests the peer may send, by the same rules for all transports.
  *
  * @since 0.1
  */
@@ -39,8 +39,8 @@ public sealed interface Speaker {
   record Greeted(String memberId) implements Speaker {}
 
   /**
-   * A peer that is authenticated for this transport's group. Identities that the peer has in
-   * other groups are not included.
+   * A peer that is authenticated for this transport's group. Identities that the peer has in other
+   * groups are not included.
    *
    * @param memberIds the authenticated member ids; empty for an operator; not null
    * @param operator whether the peer is an authenticated operator and may send admin commands; a

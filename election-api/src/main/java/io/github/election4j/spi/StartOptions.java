@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Additional member settings that are not part of an {@link ElectionPlan}. Immutable. Later releases
- * may add options, each with a default that leaves a member's behaviour unchanged.
+ * Additional member settings that are not part of an {@link ElectionPlan}. Immutable. Later
+ * releases may add options, each with a default that leaves a member's behaviour unchanged.
  *
  * @since 0.1
  * @hidden
@@ -28,8 +28,8 @@ public final class StartOptions {
   public static final StartOptions DEFAULTS = new StartOptions(new Values());
 
   /**
-   * The option values. An instance is modified only by {@link #with}, before the instance
-   * is published through a final field.
+   * The option values. An instance is modified only by {@link #with}, before the instance is
+   * published through a final field.
    */
   private static final class Values implements Cloneable {
     Duration yieldAfter = Duration.ZERO;
@@ -124,7 +124,9 @@ public final class StartOptions {
   }
 
   /**
-   * Returns the replica list that was set with {@link io.github.election4j.ElectionBuilder#replicas(String)}. A replica's {@link ElectionPlan} has no initial members, and uses an in-memory vote store.
+   * Returns the replica list that was set with {@link
+   * io.github.election4j.ElectionBuilder#replicas(String)}. A replica's {@link ElectionPlan} has no
+   * initial members, and uses an in-memory vote store.
    *
    * @return empty unless the member is a replica
    */
@@ -201,7 +203,8 @@ public final class StartOptions {
   }
 
   /**
-   * Returns whether a replica that does not belong to a cluster may switch to another local address from the replica list.
+   * Returns whether a replica that does not belong to a cluster may switch to another local address
+   * from the replica list.
    *
    * @return false by default, and if {@link io.github.election4j.ElectionBuilder#replicaAddress} is
    *     set
@@ -225,7 +228,8 @@ public final class StartOptions {
    * Returns how long a hand-over waits for {@linkplain io.github.election4j.Election#schedule
    * scheduled jobs}.
    *
-   * @return the grace period for scheduled jobs, which applies only if it is longer than the plan's task grace period
+   * @return the grace period for scheduled jobs, which applies only if it is longer than the plan's
+   *     task grace period
    */
   public Duration jobGrace() {
     return values.jobGrace;

@@ -16,9 +16,14 @@ import java.util.Map;
  * Requests may be lost, delayed, duplicated or reordered, and may get no reply. All methods are
  * thread-safe.
  *
- * <p>A {@link ByteTransport} is easier to write. Implement this interface directly only if you need higher performance or want to report {@linkplain Evidence evidence} of a crash. If you do, or if you wrap another transport, also implement {@link EnvelopeTransport}, which scheduled jobs need.
+ * <p>A {@link ByteTransport} is easier to write. Implement this interface directly only if you need
+ * higher performance or want to report {@linkplain Evidence evidence} of a crash. If you do, or if
+ * you wrap another transport, also implement {@link EnvelopeTransport}, which scheduled jobs need.
  *
- * <p>A transport retries an unreachable peer on the next call, with a backoff of at most half a second after the failed attempt. A member that bootstraps a cluster relies on this bound. Such a member may have lost its record of an existing cluster, so it gives that cluster's leader time to make contact: half a second plus a lengthened election timeout.
+ * <p>A transport retries an unreachable peer on the next call, with a backoff of at most half a
+ * second after the failed attempt. A member that bootstraps a cluster relies on this bound. Such a
+ * member may have lost its record of an existing cluster, so it gives that cluster's leader time to
+ * make contact: half a second plus a lengthened election timeout.
  *
  * @since 0.1
  */
@@ -42,10 +47,11 @@ public interface Transport extends AutoCloseable {
    *     io.github.election4j.wire.WireLimits#MAX_MESSAGE_BYTES} refuses a larger request at once
    * @param timeout how long to wait in total, including the time to connect; positive
    * @return the reply; never null
-   * @throws IOException if no reply arrived: the timeout has passed (any IOException is acceptable; it
-   *     need not be a {@link java.net.SocketTimeoutException} or an {@link
-   *     java.io.InterruptedIOException}); the peer is unreachable, refused the request, or sent something other
-   *     than a reply to this request; or this transport is closed, before or during the call
+   * @throws IOException if no reply arrived: the timeout has passed (any IOException is acceptable;
+   *     it need not be a {@link java.net.SocketTimeoutException} or an {@link
+   *     java.io.InterruptedIOException}); the peer is unreachable, refused the request, or sent
+   *     something other than a reply to this request; or this transport is closed, before or during
+   *     the call
    * @throws InterruptedException if the calling thread is interrupted before or while it waits; the
    *     request may have been sent
    */
@@ -53,17 +59,18 @@ public interface Transport extends AutoCloseable {
       throws IOException, InterruptedException;
 
   /**
-   * Notifies the transport of the current peers, so that the transport can keep connections to them and close its
-   * other connections. Returns without blocking. The default implementation does nothing. Calls to
-   * members that are not in the list must still work.
+   * Notifies the transport of the current peers, so that the transport can keep connections to them
+   * and close its other connections. Returns without blocking. The default implementation does
+   * nothing. Calls to members that are not in the list must still work.
    *
    * @param peers all other members; not null
    */
   default void peersChanged(java.util.Collection<Member> peers) {}
 
   /**
-   * Returns this transport's counters for operators, such as the number of connections and refusals since the transport was opened. Each counter has a fixed, short name of lower-case words joined by
-   * hyphens, and never decreases. Returns without blocking, even after {@link #close()}. The
+   * Returns this transport's counters for operators, such as the number of connections and refusals
+   * since the transport was opened. Each counter has a fixed, short name of lower-case words joined
+   * by hyphens, and never decreases. Returns without blocking, even after {@link #close()}. The
    * default implementation has no counters.
    *
    * @return names and values, in display order; never null
@@ -77,8 +84,11 @@ public interface Transport extends AutoCloseable {
    * {@link RequestHandler#failed} has returned. Until then the transport must not refuse
    * connections, because peers would conclude that the member is dead while it may still be active.
    *
-   * <p>When this method returns, the address is free, the handler is not called again, and all of the transport's threads terminate. Every pending and later {@link #call} throws {@link IOException}.
-   * Takes at most a second. Idempotent; never throws. May be called from a handler, in which case it does not wait for that handler to return. If the calling thread is interrupted, the method continues without waiting and restores the interrupt status.
+   * <p>When this method returns, the address is free, the handler is not called again, and all of
+   * the transport's threads terminate. Every pending and later {@link #call} throws {@link
+   * IOException}. Takes at most a second. Idempotent; never throws. May be called from a handler,
+   * in which case it does not wait for that handler to return. If the calling thread is
+   * interrupted, the method continues without waiting and restores the interrupt status.
    */
   @Override
   void close();

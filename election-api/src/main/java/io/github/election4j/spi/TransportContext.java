@@ -9,7 +9,8 @@ import io.github.election4j.Member;
 /**
  * Describes the member for which a transport is opened.
  *
- * @param group the name of the cluster; a transport sends this name with every message and refuses messages from other groups
+ * @param group the name of the cluster; a transport sends this name with every message and refuses
+ *     messages from other groups
  * @param self the member, with the address at which the transport must be reachable
  * @param incarnation a number that increases with each start of the member's process
  * @since 0.1

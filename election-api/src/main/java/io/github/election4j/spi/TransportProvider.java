@@ -34,8 +34,8 @@ public interface TransportProvider {
   String name();
 
   /**
-   * Describes this transport for a member's first log line, in particular whether the
-   * transport is encrypted. This method must not block.
+   * Describes this transport for a member's first log line, in particular whether the transport is
+   * encrypted. This method must not block.
    *
    * @return for example {@code socket with TLS}; by default the {@link #name()}; never null
    */
@@ -44,8 +44,9 @@ public interface TransportProvider {
   }
 
   /**
-   * Checks the form of an address. The builder calls this method before anything is opened, so that the builder can report all errors together. This method must not block. The default implementation
-   * accepts every address.
+   * Checks the form of an address. The builder calls this method before anything is opened, so that
+   * the builder can report all errors together. This method must not block. The default
+   * implementation accepts every address.
    *
    * @param address a member's address as the user wrote it; not null
    * @return empty if the address is valid; otherwise the violated rule, as human-readable text that
@@ -58,7 +59,8 @@ public interface TransportProvider {
   /**
    * Resolves addresses, so that the builder can detect two members with the same destination under
    * two names, such as {@code localhost} and {@code 127.0.0.1}. The builder calls this method for
-   * the initial members of a cluster if their addresses are valid. May block during name lookups, for one or two seconds at most. By default each address is its own destination.
+   * the initial members of a cluster if their addresses are valid. May block during name lookups,
+   * for one or two seconds at most. By default each address is its own destination.
    *
    * @param addresses the addresses of all members; not null
    * @return a map from each address to all its destinations, where equal strings mean the same
@@ -96,10 +98,11 @@ public interface TransportProvider {
 
   /**
    * Opens a transport for one member. When this method returns, the address, such as a port or a
-   * name, is bound, but requests from peers are not served yet. May block until the address is bound.
+   * name, is bound, but requests from peers are not served yet. May block until the address is
+   * bound.
    *
-   * <p>Each {@code Election} opens its own transport. The transports in one process may share ports and
-   * connections.
+   * <p>Each {@code Election} opens its own transport. The transports in one process may share ports
+   * and connections.
    *
    * @param context the member; not null
    * @return a new transport, which the caller closes; never null

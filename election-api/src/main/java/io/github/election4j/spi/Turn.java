@@ -14,9 +14,11 @@ import java.util.concurrent.TimeUnit;
 /**
  * Lets a transport batch the messages that a thread sends each time it wakes up. An instance
  * represents the work of one wake-up, which is called a <em>turn</em>. In a turn, the thread runs
- * all due timers or reads all received messages, often for many groups. At the end of the turn, a transport can send all messages for the same remote process in one batch.
+ * all due timers or reads all received messages, often for many groups. At the end of the turn, a
+ * transport can send all messages for the same remote process in one batch.
  *
- * <p>The engine marks each turn by running the work inside {@link #take}. A transport that sends each message immediately can ignore this class.
+ * <p>The engine marks each turn by running the work inside {@link #take}. A transport that sends
+ * each message immediately can ignore this class.
  *
  * @since 0.1
  */
@@ -62,9 +64,10 @@ public final class Turn {
   }
 
   /**
-   * Defers an action until the calling thread's current call to {@link #take} ends. If an equal action is already pending, the action runs only once. If more than 5 ms have passed since {@code take()}
-   * began or since the pending actions last ran, this method runs the pending actions early.
-   * Outside {@code take()}, the action runs at once.
+   * Defers an action until the calling thread's current call to {@link #take} ends. If an equal
+   * action is already pending, the action runs only once. If more than 5 ms have passed since
+   * {@code take()} began or since the pending actions last ran, this method runs the pending
+   * actions early. Outside {@code take()}, the action runs at once.
    *
    * @param action must not block or throw; not null
    */

@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Stores a member's vote record, which must survive a crash. The engine calls one method at a
- * time, but not always from the same thread. {@link #load} and {@link #save} may block for disk
- * I/O. The member is blocked during these calls, so a store must not call the {@link io.github.election4j.Election} that it serves, nor wait for another thread that calls that {@code Election}.
+ * Stores a member's vote record, which must survive a crash. The engine calls one method at a time,
+ * but not always from the same thread. {@link #load} and {@link #save} may block for disk I/O. The
+ * member is blocked during these calls, so a store must not call the {@link
+ * io.github.election4j.Election} that it serves, nor wait for another thread that calls that {@code
+ * Election}.
  *
  * @since 0.1
  */
@@ -39,8 +41,8 @@ public interface VoteStore extends AutoCloseable {
   void save(VoteRecord record) throws IOException;
 
   /**
-   * Releases the store, so that another process can open the store. Idempotent; never throws; deletes
-   * nothing.
+   * Releases the store, so that another process can open the store. Idempotent; never throws;
+   * deletes nothing.
    */
   @Override
   void close();

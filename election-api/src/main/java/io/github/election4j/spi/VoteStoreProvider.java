@@ -11,9 +11,9 @@ import java.io.IOException;
  * io.github.election4j.ElectionBuilder#voteStore}.
  *
  * <p>The library never deletes a record from a store that a provider has opened. To retire a group,
- * close the group's {@code Election} and delete the group's whole record, following the rules described in {@link
- * io.github.election4j.Election#retire}. Never reset only a part of a record, because the member
- * would keep its old identity and could vote twice in a term.
+ * close the group's {@code Election} and delete the group's whole record, following the rules
+ * described in {@link io.github.election4j.Election#retire}. Never reset only a part of a record,
+ * because the member would keep its old identity and could vote twice in a term.
  *
  * @since 0.1
  */

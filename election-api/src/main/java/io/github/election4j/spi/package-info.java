@@ -10,9 +10,10 @@
  * <p>Implement {@link io.github.election4j.spi.ByteTransport}: one method sends bytes, and another
  * method receives them. No other type in this package is needed.
  *
- * <p>A transport that needs higher performance, or that detects crashed peers, works with message objects instead of bytes. Such a transport implements {@link io.github.election4j.spi.TransportProvider}, {@link
- * io.github.election4j.spi.EnvelopeTransport} and optionally {@link
- * io.github.election4j.spi.NonBlockingTransport}, which both extend {@link
+ * <p>A transport that needs higher performance, or that detects crashed peers, works with message
+ * objects instead of bytes. Such a transport implements {@link
+ * io.github.election4j.spi.TransportProvider}, {@link io.github.election4j.spi.EnvelopeTransport}
+ * and optionally {@link io.github.election4j.spi.NonBlockingTransport}, which both extend {@link
  * io.github.election4j.spi.Transport}.
  *
  * <ul>
@@ -43,10 +44,12 @@
  * <h2>For the library itself</h2>
  *
  * <p>The types that connect the builder with {@code election-core} and with the {@code election}
- * command are public only because other modules use them. Providers do not need these types, so this documentation omits them.
+ * command are public only because other modules use them. Providers do not need these types, so
+ * this documentation omits them.
  *
  * <h2>Tests</h2>
  *
- * <p>This module's test-jar contains abstract test classes for the transport contract and the vote store contract, with a test for each requirement.
+ * <p>This module's test-jar contains abstract test classes for the transport contract and the vote
+ * store contract, with a test for each requirement.
  */
 package io.github.election4j.spi;

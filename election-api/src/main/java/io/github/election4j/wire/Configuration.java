@@ -16,9 +16,11 @@ import java.util.function.UnaryOperator;
 /**
  * The members of a cluster, with a totally ordered id. Immutable.
  *
- * @param id the configuration's id: the term of the leader that wrote the configuration, and a version number
- * @param origin identifies the cluster's first configuration. The value is used to detect initial members that were started with different lists, and members of different clusters. The value is {@link
- *     #UNKNOWN_ORIGIN} for a joining member
+ * @param id the configuration's id: the term of the leader that wrote the configuration, and a
+ *     version number
+ * @param origin identifies the cluster's first configuration. The value is used to detect initial
+ *     members that were started with different lists, and members of different clusters. The value
+ *     is {@link #UNKNOWN_ORIGIN} for a joining member
  * @param members voters and observers, ordered by id; each id occurs once
  * @since 0.1
  */
@@ -27,7 +29,10 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   /** The value of {@link #origin()} for a configuration that does not belong to a cluster yet. */
   public static final long UNKNOWN_ORIGIN = 0;
 
-  /** The empty configuration of a joining member, which does not contain any member, not even the joining member itself. */
+  /**
+   * The empty configuration of a joining member, which does not contain any member, not even the
+   * joining member itself.
+   */
   public static final Configuration NONE = new Configuration(ConfigurationId.NONE, List.of());
 
   /**
@@ -42,7 +47,8 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   /**
    * Creates a configuration whose origin is {@link #UNKNOWN_ORIGIN}.
    *
-   * @param id the configuration's id: the term of the leader that wrote the configuration, and a version number
+   * @param id the configuration's id: the term of the leader that wrote the configuration, and a
+   *     version number
    * @param members voters and observers; each id occurs once
    */
   public Configuration(ConfigurationId id, List<ConfigurationMember> members) {
@@ -185,7 +191,8 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   }
 
   /**
-   * Returns a copy with the same id, in which each member is replaced by the result of applying {@code change} to that member.
+   * Returns a copy with the same id, in which each member is replaced by the result of applying
+   * {@code change} to that member.
    *
    * @param change maps each member to its replacement
    * @return the configuration with the changed members

@@ -79,7 +79,8 @@ public record ConfigurationMember(
   /**
    * Returns whether the member has confirmed a configuration, so that its state directory is known.
    *
-   * @return false if the member, whether initial or added later, has not confirmed a configuration yet
+   * @return false if the member, whether initial or added later, has not confirmed a configuration
+   *     yet
    */
   public boolean isIdentified() {
     return identity != UNKNOWN_IDENTITY && identity != EXPECTED_IDENTITY;
@@ -129,7 +130,8 @@ public record ConfigurationMember(
   }
 
   /**
-   * Returns the member's id for display, followed by "(witness)" or "(observer)" if the member is not a normal voter.
+   * Returns the member's id for display, followed by "(witness)" or "(observer)" if the member is
+   * not a normal voter.
    *
    * @return for example {@code a}, {@code b (witness)}
    */
@@ -147,7 +149,8 @@ public record ConfigurationMember(
   }
 
   /**
-   * Returns a string representation in which the identity is masked, because the identity is used to authenticate the member.
+   * Returns a string representation in which the identity is masked, because the identity is used
+   * to authenticate the member.
    */
   @Override
   public String toString() {

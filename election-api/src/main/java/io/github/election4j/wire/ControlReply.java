@@ -52,8 +52,9 @@ public sealed interface ControlReply extends Reply {
    * The reply to a {@link ControlRequest.PeersRequest}: a member's view of each other member.
    *
    * @param memberId the id of the answering member
-   * @param diagnosis why the member has no leader, why the leader cannot reach the member, or which job the member's hand-over is waiting for, as human-readable text; empty if there is nothing
-   *     to report
+   * @param diagnosis why the member has no leader, why the leader cannot reach the member, or which
+   *     job the member's hand-over is waiting for, as human-readable text; empty if there is
+   *     nothing to report
    * @param peers the other members
    * @param counters the counters since the member started, by name; at most {@link
    *     WireLimits#MAX_COUNTERS}, in display order
@@ -92,7 +93,8 @@ public sealed interface ControlReply extends Reply {
    *
    * @param outcome whether the command was carried out, and if not, why
    * @param detail a human-readable sentence
-   * @param leader the leader's id, if the member knows it and the command must be sent to the leader
+   * @param leader the leader's id, if the member knows it and the command must be sent to the
+   *     leader
    * @since 0.1
    */
   record OrderReply(Outcome outcome, String detail, Optional<String> leader)

@@ -21,7 +21,8 @@ public sealed interface ControlRequest extends Request {
   record StatusRequest() implements ControlRequest {}
 
   /**
-   * Asks a member for its view of each other member, and why it has no leader. The request is restricted to callers that may send admin commands, because the reply contains addresses.
+   * Asks a member for its view of each other member, and why it has no leader. The request is
+   * restricted to callers that may send admin commands, because the reply contains addresses.
    *
    * @since 0.1
    */

@@ -9,8 +9,8 @@ import java.util.Objects;
 
 /**
  * A message between two members that consists of a kind and a body of bytes. The content is opaque
- * to a transport. The engine uses envelopes for everything that is not part of the election protocol,
- * such as the records of scheduled jobs. Immutable.
+ * to a transport. The engine uses envelopes for everything that is not part of the election
+ * protocol, such as the records of scheduled jobs. Immutable.
  *
  * @see io.github.election4j.spi.EnvelopeTransport
  * @since 0.1

@@ -4,7 +4,10 @@
  */
 package io.github.election4j.wire;
 
-/** The codes that identify the message types in the wire format. A code never changes once it has been released. */
+/**
+ * The codes that identify the message types in the wire format. A code never changes once it has
+ * been released.
+ */
 final class MessageKind {
 
   static final int PRE_VOTE_REQUEST = 0x01;

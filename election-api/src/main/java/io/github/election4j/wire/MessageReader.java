@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * Reads the fields of each kind of message, in the order in which {@link MessageWriter} writes them. The message constructors check the bounds and throw {@link IllegalArgumentException}.
+ * Reads the fields of each kind of message, in the order in which {@link MessageWriter} writes
+ * them. The message constructors check the bounds and throw {@link IllegalArgumentException}.
  */
 final class MessageReader {
 
@@ -98,8 +99,9 @@ final class MessageReader {
   }
 
   /**
-   * Reads a role, which is normally encoded as a one-byte code. Members that run early versions write the role's name as a
-   * string instead. The bytes of such a string cannot be mistaken for a code followed by a term.
+   * Reads a role, which is normally encoded as a one-byte code. Members that run early versions
+   * write the role's name as a string instead. The bytes of such a string cannot be mistaken for a
+   * code followed by a term.
    */
   private MemberRole readRole() throws WireFormatException {
     for (MemberRole role : ROLES) {

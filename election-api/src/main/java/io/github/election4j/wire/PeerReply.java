@@ -30,7 +30,8 @@ public sealed interface PeerReply extends Reply {
   /**
    * The answer to {@link PeerRequest.PreVoteRequest}.
    *
-   * @param header the reply header; its verdict is {@code GRANTED} if the requester would get the vote
+   * @param header the reply header; its verdict is {@code GRANTED} if the requester would get the
+   *     vote
    * @since 0.1
    */
   record PreVoteReply(ReplyHeader header) implements PeerReply {}
@@ -54,8 +55,8 @@ public sealed interface PeerReply extends Reply {
   /**
    * The answer to {@link PeerRequest.Heartbeat}.
    *
-   * @param header the reply header; its verdict is {@code GRANTED} if the follower accepts this leader and has committed to the leader's
-   *     lease
+   * @param header the reply header; its verdict is {@code GRANTED} if the follower accepts this
+   *     leader and has committed to the leader's lease
    * @param configurationId the id of the configuration that the follower has stored durably
    * @since 0.1
    */
@@ -64,7 +65,8 @@ public sealed interface PeerReply extends Reply {
   /**
    * The answer to {@link PeerRequest.TimeoutNow}.
    *
-   * @param header the reply header; its verdict is {@code GRANTED} if the successor starts an election
+   * @param header the reply header; its verdict is {@code GRANTED} if the successor starts an
+   *     election
    * @since 0.1
    */
   record TimeoutNowReply(ReplyHeader header) implements PeerReply {}

@@ -12,10 +12,12 @@ import java.util.OptionalLong;
  *
  * @param id the id of the other member
  * @param address the address that requests are sent to
- * @param contact the time since the other member's last message, and the round-trip time to that member
+ * @param contact the time since the other member's last message, and the round-trip time to that
+ *     member
  * @param trouble why the other member cannot help to elect a leader, as human-readable text; empty
  *     if no reason is known
- * @param useless whether the other member responds, but the problem in {@code trouble} (a replaced state directory) prevents votes from being counted
+ * @param useless whether the other member responds, but the problem in {@code trouble} (a replaced
+ *     state directory) prevents votes from being counted
  * @since 0.1
  */
 public record PeerReport(
@@ -38,8 +40,10 @@ public record PeerReport(
   /**
    * The time since the latest message from a member, and the latest round-trip time to that member.
    *
-   * @param sinceNanos the time since the member's latest message, in nanoseconds; empty if there was none
-   * @param roundTripNanos the round-trip time of the latest answered request, in nanoseconds; empty if the member has never replied
+   * @param sinceNanos the time since the member's latest message, in nanoseconds; empty if there
+   *     was none
+   * @param roundTripNanos the round-trip time of the latest answered request, in nanoseconds; empty
+   *     if the member has never replied
    * @since 0.1
    */
   public record Contact(OptionalLong sinceNanos, OptionalLong roundTripNanos) {

@@ -41,12 +41,15 @@ public sealed interface PeerRequest extends Request {
   }
 
   /**
-   * A candidate's request for a vote in its term (Raft 5.2). The request also asks the voter to grant the candidate a lease. Such a grant is called a <em>promise</em>.
+   * A candidate's request for a vote in its term (Raft 5.2). The request also asks the voter to
+   * grant the candidate a lease. Such a grant is called a <em>promise</em>.
    *
    * @param header contains the term of the campaign
    * @param configuration the sender's configuration
-   * @param promiseNanos how long the receiver must not help any other member become active, in nanoseconds as measured by the receiver's clock
-   * @param release after a hand-over, the previous leader's {@link Release}, which cancels the leases that the voters granted to the previous leader in its term
+   * @param promiseNanos how long the receiver must not help any other member become active, in
+   *     nanoseconds as measured by the receiver's clock
+   * @param release after a hand-over, the previous leader's {@link Release}, which cancels the
+   *     leases that the voters granted to the previous leader in its term
    * @since 0.1
    */
   record VoteRequest(
@@ -63,12 +66,15 @@ public sealed interface PeerRequest extends Request {
   }
 
   /**
-   * A leader's heartbeat (Raft 5.2). The heartbeat also asks the receiver to grant or renew the leader's lease. Such a grant is called a <em>promise</em>.
+   * A leader's heartbeat (Raft 5.2). The heartbeat also asks the receiver to grant or renew the
+   * leader's lease. Such a grant is called a <em>promise</em>.
    *
    * @param header contains the leader's term
-   * @param promiseNanos how long the receiver must not help any other member become active, in nanoseconds as measured by the receiver's clock
+   * @param promiseNanos how long the receiver must not help any other member become active, in
+   *     nanoseconds as measured by the receiver's clock
    * @param configurationId the id of the leader's configuration
-   * @param configuration the configuration itself, included if the receiver has not confirmed this configuration yet
+   * @param configuration the configuration itself, included if the receiver has not confirmed this
+   *     configuration yet
    * @since 0.1
    */
   record Heartbeat(
@@ -92,11 +98,12 @@ public sealed interface PeerRequest extends Request {
   }
 
   /**
-   * A request from an outgoing leader, which has stopped being active, that asks the successor to start an election immediately, without a
-   * pre-vote (thesis 3.10).
+   * A request from an outgoing leader, which has stopped being active, that asks the successor to
+   * start an election immediately, without a pre-vote (thesis 3.10).
    *
    * @param header contains the outgoing leader's term
-   * @param release the statement that the leader has given up its lease; the successor forwards this statement to the voters
+   * @param release the statement that the leader has given up its lease; the successor forwards
+   *     this statement to the voters
    * @param unfinished the target members of an unfinished membership change. If the last step of a
    *     change removes the leader, the successor performs that step
    * @since 0.1

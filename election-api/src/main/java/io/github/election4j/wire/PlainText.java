@@ -7,9 +7,10 @@ package io.github.election4j.wire;
 import java.util.regex.Pattern;
 
 /**
- * Makes untrusted text safe for a log or a terminal. This class replaces characters that could start a new line, move the cursor or change the text direction. Decoding already checks the strings in
- * messages. Use this class before you print any text from a peer, an operator or an unauthenticated
- * client.
+ * Makes untrusted text safe for a log or a terminal. This class replaces characters that could
+ * start a new line, move the cursor or change the text direction. Decoding already checks the
+ * strings in messages. Use this class before you print any text from a peer, an operator or an
+ * unauthenticated client.
  *
  * @since 0.1
  */
@@ -33,7 +34,8 @@ public final class PlainText {
         Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\n\t]]");
 
     /**
-     * Matches an argument that no shell splits or expands. A leading = is excluded, because zsh expands such an argument.
+     * Matches an argument that no shell splits or expands. A leading = is excluded, because zsh
+     * expands such an argument.
      */
     static final Pattern PLAIN_ARGUMENT = Pattern.compile("(?!=)[\\w.,:=/@%+-]+");
   }

@@ -34,12 +34,14 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
    *
    * @param leader the leader known to the answering member, so that a requester with partial
    *     connectivity learns of that leader
-   * @param configuration the answering member's configuration, if it is newer than the requester's configuration, or if the two members have different initial members ({@link
+   * @param configuration the answering member's configuration, if it is newer than the requester's
+   *     configuration, or if the two members have different initial members ({@link
    *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, early pre-release versions
    *     (previews 1 to 3) forward the member list of a third member here, and the requester ignores
    *     that list
    * @param incarnation the latest known {@linkplain Sender#incarnation() incarnation} (start
-   *     counter) of the requester, if the request was refused because an earlier incarnation sent it
+   *     counter) of the requester, if the request was refused because an earlier incarnation sent
+   *     it
    * @since 0.1
    */
   public record Hints(

@@ -11,7 +11,8 @@ package io.github.election4j.wire;
  * @param incarnation a number that increases with each start of the sender's process; messages with
  *     an outdated incarnation have no effect
  * @param identity the random number that identifies the sender's state directory
- * @param priority the sender's configured priority; for an initial member, this value applies until the leader records the priority in a configuration
+ * @param priority the sender's configured priority; for an initial member, this value applies until
+ *     the leader records the priority in a configuration
  * @since 0.1
  */
 public record Sender(String id, long incarnation, long identity, int priority) {
@@ -56,7 +57,8 @@ public record Sender(String id, long incarnation, long identity, int priority) {
   }
 
   /**
-   * Returns a string representation in which the identity is masked, because the identity is used to authenticate the member.
+   * Returns a string representation in which the identity is masked, because the identity is used
+   * to authenticate the member.
    */
   @Override
   public String toString() {

@@ -5,8 +5,8 @@
 package io.github.election4j.wire;
 
 /**
- * A member's decision on a request: either {@link #GRANTED}, or the reason for the refusal. The codes are part
- * of the wire format.
+ * A member's decision on a request: either {@link #GRANTED}, or the reason for the refusal. The
+ * codes are part of the wire format.
  *
  * @since 0.1
  */
@@ -33,7 +33,8 @@ public enum Verdict {
   /** The answering member is not a voter. */
   NOT_A_VOTER(7),
   /**
-   * The message was sent before the sender's latest restart, so it carries an outdated {@link Sender#incarnation()}.
+   * The message was sent before the sender's latest restart, so it carries an outdated {@link
+   * Sender#incarnation()}.
    */
   STALE_INCARNATION(8),
   /**
@@ -46,8 +47,8 @@ public enum Verdict {
   /**
    * The answering member cannot grant the request at present. This happens, for example, if that
    * member is starting, closed or failed, has just restarted, or has found initial members with a
-   * different member list. This verdict is also returned if an older process with the sender's id may still be
-   * running.
+   * different member list. This verdict is also returned if an older process with the sender's id
+   * may still be running.
    */
   UNAVAILABLE(11),
   /**

@@ -7,12 +7,15 @@ package io.github.election4j.wire;
 import java.util.Optional;
 
 /**
- * A member's persistent state, which must survive a crash. The state is written as one record, so that the vote and the configuration become durable together.
+ * A member's persistent state, which must survive a crash. The state is written as one record, so
+ * that the vote and the configuration become durable together.
  *
  * @param ballot the term, and the vote cast in that term
  * @param configuration the newest configuration that the member has adopted
- * @param longestPromiseNanos an upper bound, in nanoseconds, on the duration of any lease that this member has granted to a leader and that may still be valid; a later record may have a lower
- *     value. A restarted member has forgotten which leases it granted, so it assumes that a lease of this duration is still valid
+ * @param longestPromiseNanos an upper bound, in nanoseconds, on the duration of any lease that this
+ *     member has granted to a leader and that may still be valid; a later record may have a lower
+ *     value. A restarted member has forgotten which leases it granted, so it assumes that a lease
+ *     of this duration is still valid
  * @param incarnation the start counter, which is at least the number of times that the member has
  *     started with this record
  * @param identity the random number that identifies this state directory; a wiped disk gets a new
@@ -38,7 +41,8 @@ public record VoteRecord(
   }
 
   /**
-   * Returns a string representation in which the identity is masked, because the identity is used to authenticate the member.
+   * Returns a string representation in which the identity is masked, because the identity is used
+   * to authenticate the member.
    */
   @Override
   public String toString() {

@@ -13,7 +13,8 @@ import java.nio.charset.StandardCharsets;
  * none blocks.
  *
  * <p>The bytes begin with the magic {@code E4JV} and a format version (one byte); the fields follow
- * as in a message. There is no checksum: a store on a medium with torn writes must add a checksum itself.
+ * as in a message. There is no checksum: a store on a medium with torn writes must add a checksum
+ * itself.
  *
  * @since 0.1
  */

@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Encodes and decodes the messages of one group. This is the only class that a transport needs in order to carry the messages.
- * Immutable; all methods are thread-safe and none blocks.
+ * Encodes and decodes the messages of one group. This is the only class that a transport needs in
+ * order to carry the messages. Immutable; all methods are thread-safe and none blocks.
  *
  * <p>The bytes begin with the magic {@code E4JM}, the protocol version (one byte), the kind of
  * message (one byte) and the name of the group. The fields follow in the order of the record
@@ -18,7 +18,8 @@ import java.nio.charset.StandardCharsets;
  * An optional field is preceded by a flag of 0 or 1. A message has exactly one encoding. The bytes
  * do not contain the total length: a transport over a byte stream must send the length first.
  *
- * <p>For any input, decoding either returns a message or throws a {@link WireFormatException}; no other exception is thrown. Decoding allocates at most a small multiple of the size of its input.
+ * <p>For any input, decoding either returns a message or throws a {@link WireFormatException}; no
+ * other exception is thrown. Decoding allocates at most a small multiple of the size of its input.
  *
  * @since 0.1
  */
@@ -86,7 +87,8 @@ public final class WireCodec {
    *
    * @param bytes one whole envelope; not null. The array is neither modified nor retained
    * @return the envelope
-   * @throws WireFormatException in the same cases as {@link #decode(byte[])}, and if the message is not an envelope
+   * @throws WireFormatException in the same cases as {@link #decode(byte[])}, and if the message is
+   *     not an envelope
    */
   public Envelope decodeEnvelope(byte[] bytes) throws WireFormatException {
     requireSize(bytes.length);
@@ -143,7 +145,8 @@ public final class WireCodec {
    *
    * @param bytes one whole message; not null. The array is neither modified nor retained
    * @return the request
-   * @throws WireFormatException in the same cases as {@link #decode(byte[])}, and if the message is a reply
+   * @throws WireFormatException in the same cases as {@link #decode(byte[])}, and if the message is
+   *     a reply
    */
   public Request decodeRequest(byte[] bytes) throws WireFormatException {
     if (decode(bytes) instanceof Request request) {
@@ -157,7 +160,8 @@ public final class WireCodec {
    *
    * @param bytes one whole message; not null. The array is neither modified nor retained
    * @return the reply
-   * @throws WireFormatException in the same cases as {@link #decode(byte[])}, and if the message is a request
+   * @throws WireFormatException in the same cases as {@link #decode(byte[])}, and if the message is
+   *     a request
    */
   public Reply decodeReply(byte[] bytes) throws WireFormatException {
     if (decode(bytes) instanceof Reply reply) {

@@ -20,7 +20,10 @@ public final class WireLimits {
   /** The maximum length of a member's address, in bytes of UTF-8. */
   public static final int MAX_ADDRESS_BYTES = 512;
 
-  /** The maximum length of human-readable text, such as a reason or a failure message, in bytes of UTF-8. */
+  /**
+   * The maximum length of human-readable text, such as a reason or a failure message, in bytes of
+   * UTF-8.
+   */
   public static final int MAX_TEXT_BYTES = 4_096;
 
   /**
@@ -115,8 +118,8 @@ public final class WireLimits {
   }
 
   /**
-   * Returns a string's length in UTF-8 bytes. For speed, the length is computed without encoding the string, because this method runs
-   * for every decoded message.
+   * Returns a string's length in UTF-8 bytes. For speed, the length is computed without encoding
+   * the string, because this method runs for every decoded message.
    */
   private static int utf8Length(String what, String text) {
     int length = text.length();

@@ -12,7 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads big-endian fields from untrusted bytes. Before allocating memory for a field, the reader checks that the field's length is within its limit and that enough bytes remain.
+ * Reads big-endian fields from untrusted bytes. Before allocating memory for a field, the reader
+ * checks that the field's length is within its limit and that enough bytes remain.
  */
 final class WireReader {
 
@@ -70,7 +71,8 @@ final class WireReader {
   }
 
   /**
-   * Reads human-readable text or an address. Refuses control characters, so that the text is safe to print. A correct member never sends control characters.
+   * Reads human-readable text or an address. Refuses control characters, so that the text is safe
+   * to print. A correct member never sends control characters.
    */
   String readText(String what, int maxBytes) throws WireFormatException {
     String text = readBounded(what, maxBytes);

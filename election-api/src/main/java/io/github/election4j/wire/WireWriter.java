@@ -65,7 +65,8 @@ final class WireWriter {
   }
 
   /**
-   * Writes the text's length in bytes, followed by the text in UTF-8. The message's constructor has already limited the text to far less than the 65,535 bytes that the length field can express.
+   * Writes the text's length in bytes, followed by the text in UTF-8. The message's constructor has
+   * already limited the text to far less than the 65,535 bytes that the length field can express.
    */
   void writeText(String text) {
     int length = text.length();

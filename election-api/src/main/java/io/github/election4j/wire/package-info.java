@@ -3,7 +3,8 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * The messages of the election protocol, a member's durable vote record, and the binary encodings of both.
+ * The messages of the election protocol, a member's durable vote record, and the binary encodings
+ * of both.
  *
  * <p>All types are immutable values. Their constructors throw {@link
  * java.lang.IllegalArgumentException} if a value is out of bounds. A transport needs only {@link

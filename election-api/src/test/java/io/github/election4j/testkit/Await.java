@@ -62,7 +62,8 @@ public final class Await {
   }
 
   /**
-   * Checks that a condition holds for the given time, and fails the test as soon as the condition is false.
+   * Checks that a condition holds for the given time, and fails the test as soon as the condition
+   * is false.
    *
    * @param time how long to check
    * @param what describes the condition in the failure message

@@ -41,7 +41,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The contract of {@link ByteTransport}. Add the test-jar of {@code election-api} with scope {@code
- * test}, extend this class, and implement its two abstract methods. The test network must not lose messages, unless the transport resends lost messages.
+ * test}, extend this class, and implement its two abstract methods. The test network must not lose
+ * messages, unless the transport resends lost messages.
  *
  * <pre>{@code
  * class PigeonTransportTest extends ByteTransportContract {
@@ -60,7 +61,8 @@ public abstract class ByteTransportContract {
   private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
 
   /**
-   * Creates a new transport instance, as a separate process would. All instances must be able to reach each other.
+   * Creates a new transport instance, as a separate process would. All instances must be able to
+   * reach each other.
    *
    * @return a new instance
    * @throws Exception if the transport cannot be created

@@ -18,10 +18,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The complete contract test for {@link VoteStore} and {@link VoteStoreProvider}, for use with durable stores. Extend
- * this class and implement {@link #provider} and {@link #damage}.
+ * The complete contract test for {@link VoteStore} and {@link VoteStoreProvider}, for use with
+ * durable stores. Extend this class and implement {@link #provider} and {@link #damage}.
  *
- * <p>These tests cannot prove that a record survives a machine crash. Make sure that your storage confirms a write only when the write is durable.
+ * <p>These tests cannot prove that a record survives a machine crash. Make sure that your storage
+ * confirms a write only when the write is durable.
  */
 public abstract class DurableVoteStoreContract extends VoteStoreContract {
 
@@ -34,7 +35,8 @@ public abstract class DurableVoteStoreContract extends VoteStoreContract {
   protected abstract VoteStoreProvider provider();
 
   /**
-   * Makes the saved record unreadable, as a disk fault would. This method is called while no store is open.
+   * Makes the saved record unreadable, as a disk fault would. This method is called while no store
+   * is open.
    *
    * @throws IOException if the record cannot be damaged
    */

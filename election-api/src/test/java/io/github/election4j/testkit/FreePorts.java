@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 /**
  * Provides loopback ports that a test can bind later, and bind again after it restarts a member.
  *
- * <p>Any other process could take a port before the test binds it. The ports therefore lie below the range that
- * the operating system uses for outgoing connections and for port 0. Each JVM also reserves its own
- * block of ports, and cycles through that block.
+ * <p>Any other process could take a port before the test binds it. The ports therefore lie below
+ * the range that the operating system uses for outgoing connections and for port 0. Each JVM also
+ * reserves its own block of ports, and cycles through that block.
  */
 public final class FreePorts {
 

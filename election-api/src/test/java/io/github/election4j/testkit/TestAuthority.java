@@ -142,7 +142,8 @@ public final class TestAuthority {
    * Issues a certificate.
    *
    * @param validity the certificate's validity period
-   * @param names the subject alternative names; a name with a colon is a URI, and any other name is a DNS name
+   * @param names the subject alternative names; a name with a colon is a URI, and any other name is
+   *     a DNS name
    * @return the certificate and a new key
    * @throws GeneralSecurityException if this Java runtime does not support elliptic curves
    */
@@ -153,7 +154,8 @@ public final class TestAuthority {
   /**
    * Issues a valid certificate that only a server can use.
    *
-   * @param names the subject alternative names; a name with a colon is a URI, and any other name is a DNS name
+   * @param names the subject alternative names; a name with a colon is a URI, and any other name is
+   *     a DNS name
    * @return the certificate and a new key
    * @throws GeneralSecurityException if this Java runtime does not support elliptic curves
    */
@@ -173,7 +175,8 @@ public final class TestAuthority {
   /**
    * Issues a valid certificate.
    *
-   * @param names the subject alternative names; a name with a colon is a URI, and any other name is a DNS name
+   * @param names the subject alternative names; a name with a colon is a URI, and any other name is
+   *     a DNS name
    * @return the certificate and a new key
    * @throws GeneralSecurityException if this Java runtime does not support elliptic curves
    */

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The contract of {@link Transport}, {@link io.github.election4j.spi.TransportProvider} and, on the
- * transport's side, {@link io.github.election4j.spi.RequestHandler}. This class has a test for each statement in the Javadoc of these interfaces.
+ * transport's side, {@link io.github.election4j.spi.RequestHandler}. This class has a test for each
+ * statement in the Javadoc of these interfaces.
  *
  * <p>For a {@link io.github.election4j.spi.ByteTransport}, use {@link ByteTransportContract}
  * instead.
@@ -34,7 +35,8 @@ import org.junit.jupiter.api.Test;
  * <p>To check that a cluster can run on your transport, add the test-jar of {@code election-api}
  * with scope {@code test}, extend this class, and implement the abstract methods of {@link
  * TransportHarness}. All tests must pass; do not override or disable any. A transport may lose,
- * delay, duplicate and reorder messages when its network does. However, the test network must be reliable: the tests expect an answer to every call that is not blocked on purpose.
+ * delay, duplicate and reorder messages when its network does. However, the test network must be
+ * reliable: the tests expect an answer to every call that is not blocked on purpose.
  *
  * <pre>{@code
  * class PigeonTransportTest extends TransportContract {
@@ -53,8 +55,8 @@ import org.junit.jupiter.api.Test;
  * <ul>
  *   <li>The address is not free when {@code close} returns: {@code close} does not wait for a
  *       receiving thread.
- *   <li>A call that races with {@code close} never returns: {@code call} must register the call before
- *       it checks whether the transport is closed.
+ *   <li>A call that races with {@code close} never returns: {@code call} must register the call
+ *       before it checks whether the transport is closed.
  *   <li>A call without an answer outlasts its timeout: the timeout covers only part of the call.
  *   <li>A late reply is mistaken for the reply to another call: replies are matched by order
  *       instead of by number.

@@ -107,8 +107,9 @@ public abstract class TransportHarness {
   protected abstract String malformedAddress();
 
   /**
-   * Returns the kinds of {@link Evidence} that the transport reports for a failed peer. The tests trigger each of these kinds and wait until the transport reports it. The tests fail if the transport reports
-   * any other kind.
+   * Returns the kinds of {@link Evidence} that the transport reports for a failed peer. The tests
+   * trigger each of these kinds and wait until the transport reports it. The tests fail if the
+   * transport reports any other kind.
    *
    * @return any of the kinds; empty if the transport reports nothing
    */
@@ -125,7 +126,8 @@ public abstract class TransportHarness {
   protected abstract Collection<String> liveThreads();
 
   /**
-   * Returns the identity that the transport, as configured by the subclass, passes to a handler for a calling member.
+   * Returns the identity that the transport, as configured by the subclass, passes to a handler for
+   * a calling member.
    *
    * @param memberId the id of the calling member
    * @return what {@link RequestHandler.Origin#speaker()} must return; by default the id that the
@@ -136,7 +138,9 @@ public abstract class TransportHarness {
   }
 
   /**
-   * Returns whether the transport can verify that a request comes from the local machine. Local callers may send admin commands. A transport behind a proxy, a broker or a browser cannot verify this, so this method must return false for such a transport.
+   * Returns whether the transport can verify that a request comes from the local machine. Local
+   * callers may send admin commands. A transport behind a proxy, a broker or a browser cannot
+   * verify this, so this method must return false for such a transport.
    *
    * @return what {@link RequestHandler.Origin#loopback()} must return here, where all members are
    *     on one machine; by default true

@@ -33,8 +33,9 @@ import org.junit.jupiter.api.Test;
  * The part of {@link TransportContract} that covers requests which the transport resends
  * periodically, such as heartbeats. Each resent request is called a repetition. The safety of a
  * lease depends on one guarantee of {@link RequestHandler.Answer#replyAgain}: the caller treats a
- * repetition as confirmed only if the handler recorded the repetition before the handler stopped the resending. A transport that does not repeat requests passes these tests by answering each request
- * once. Extend {@link TransportContract}, which includes these tests.
+ * repetition as confirmed only if the handler recorded the repetition before the handler stopped
+ * the resending. A transport that does not repeat requests passes these tests by answering each
+ * request once. Extend {@link TransportContract}, which includes these tests.
  */
 public abstract class TransportRepetitionContract extends TransportCallContract {
 

@@ -157,7 +157,8 @@ public abstract class VoteStoreContract {
   }
 
   /**
-   * Returns records of various sizes, ordered so that the size both increases and decreases from one record to the next.
+   * Returns records of various sizes, ordered so that the size both increases and decreases from
+   * one record to the next.
    *
    * @return different records
    */

@@ -25,9 +25,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the published encoding of each message and vote record. These encodings must not change within a protocol version. {@code ProtocolPageTest} checks the message fields against the
- * manual. To add a frame for each new kind of message, run this command in the module's directory:
- * {@code mvn test -Dtest=GoldenFramesTest -Dgolden.update}.
+ * Checks the published encoding of each message and vote record. These encodings must not change
+ * within a protocol version. {@code ProtocolPageTest} checks the message fields against the manual.
+ * To add a frame for each new kind of message, run this command in the module's directory: {@code
+ * mvn test -Dtest=GoldenFramesTest -Dgolden.update}.
  */
 @DisplayName("The golden frames (reference encodings) of messages and vote records")
 final class GoldenFramesTest {

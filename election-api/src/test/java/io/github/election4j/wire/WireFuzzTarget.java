@@ -11,7 +11,8 @@ import java.util.Arrays;
 /**
  * Checks two properties of the codecs for arbitrary bytes: decoding either returns a value or
  * throws a {@code WireFormatException}, and a decoded value is encoded as the same bytes. {@link
- * WireCodecHostileBytesTest} supplies random bytes. The coverage-guided fuzzer in the {@code fuzzing} profile supplies further input, and finds {@code fuzzerTestOneInput} by name.
+ * WireCodecHostileBytesTest} supplies random bytes. The coverage-guided fuzzer in the {@code
+ * fuzzing} profile supplies further input, and finds {@code fuzzerTestOneInput} by name.
  */
 public final class WireFuzzTarget {
 

@@ -39,7 +39,9 @@ public final class Main {
   }
 
   /**
-   * Returns the subcommands that the first command-line argument, {@code word}, can select. For the most frequently used subcommands, the list contains only that subcommand. This avoids loading the other subcommands' classes, which matters because health probes start this command often.
+   * Returns the subcommands that the first command-line argument, {@code word}, can select. For the
+   * most frequently used subcommands, the list contains only that subcommand. This avoids loading
+   * the other subcommands' classes, which matters because health probes start this command often.
    */
   private static List<Subcommand> subcommands(String word) {
     return switch (word) {

@@ -51,7 +51,8 @@ public final class ByteAdapter implements EnvelopeTransport {
   }
 
   /**
-   * Handles each request directly on the {@link ByteTransport}'s calling thread, so that a lease renewal never has to wait for an adapter thread.
+   * Handles each request directly on the {@link ByteTransport}'s calling thread, so that a lease
+   * renewal never has to wait for an adapter thread.
    */
   private record BlockingReceiver(ServedHandler handler) implements Router.Receiver {
 

@@ -27,8 +27,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends requests to the members of one group, on behalf of a member or the {@code election} command. {@link
- * ByteTransport#call} runs on a separate thread, so a request times out even if the transport never returns. Thread-safe.
+ * Sends requests to the members of one group, on behalf of a member or the {@code election}
+ * command. {@link ByteTransport#call} runs on a separate thread, so a request times out even if the
+ * transport never returns. Thread-safe.
  */
 @SuppressWarnings("CollectionUndefinedEquality") // The futures are compared by identity.
 public final class ByteClient {
@@ -77,7 +78,8 @@ public final class ByteClient {
       throw new InterruptedException();
     }
     Calls.Call<Reply> call = calls.newCall(callee, request);
-    // The engine calls this method on a platform thread when virtual threads are starved. In that situation a new virtual thread would not get to run, and the leader would lose its lease.
+    // The engine calls this method on a platform thread when virtual threads are starved. In that
+    // situation a new virtual thread would not get to run, and the leader would lose its lease.
     Thread.Builder thread =
         Thread.currentThread().isVirtual() ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
     CompletableFuture<byte[]> reply = send(address, call.request(), timeout, thread);
@@ -164,7 +166,8 @@ public final class ByteClient {
         reply.complete(bytes);
       }
     } catch (Throwable failure) {
-      // Always wrap the failure. Otherwise the caller would take an UnsupportedOperationException to mean that the peer does not support envelopes.
+      // Always wrap the failure. Otherwise the caller would take an UnsupportedOperationException
+      // to mean that the peer does not support envelopes.
       String reason =
           failure instanceof IOException && failure.getMessage() != null
               ? failure.getMessage()

@@ -35,9 +35,9 @@ public final class Calls {
     }
 
     /**
-     * Decodes the reply. Throws if the member refused the request, or if the bytes are not the reply to this call. The
-     * exception is an {@link UnsupportedOperationException} if the member does not support
-     * envelopes.
+     * Decodes the reply. Throws if the member refused the request, or if the bytes are not the
+     * reply to this call. The exception is an {@link UnsupportedOperationException} if the member
+     * does not support envelopes.
      */
     public T decodeReply(byte[] bytes) throws IOException {
       // Safety: the call number must match, because a transport may return the late reply to an
@@ -69,7 +69,8 @@ public final class Calls {
   private final AtomicLong numbers;
 
   /**
-   * Creates an instance that numbers its calls from {@code firstNumber}. If {@code firstNumber} is random, an attacker cannot forge a reply without first seeing a request.
+   * Creates an instance that numbers its calls from {@code firstNumber}. If {@code firstNumber} is
+   * random, an attacker cannot forge a reply without first seeing a request.
    */
   public Calls(String group, int maxFrameBytes, long firstNumber) {
     this.group = group;

@@ -39,8 +39,8 @@ record Frame(Kind kind, long number, int callee, String group, byte[] body) {
   private static final int MAGIC = 0x45344a42;
 
   /**
-   * The maximum length of a refusal reason, in characters. At three bytes per character, a
-   * refusal still fits into the smallest message size that a transport may declare.
+   * The maximum length of a refusal reason, in characters. At three bytes per character, a refusal
+   * still fits into the smallest message size that a transport may declare.
    */
   private static final int MAX_REASON_LENGTH = 300;
 

@@ -33,11 +33,14 @@ import java.util.function.Supplier;
 public final class Router {
 
   /**
-   * The number of recent replies that are cached for each group. The limit applies separately to replies to admin commands and to all other replies.
+   * The number of recent replies that are cached for each group. The limit applies separately to
+   * replies to admin commands and to all other replies.
    */
   private static final int MAX_REPLIES = 16;
 
-  /** Handles the requests for one group. If a returned future fails, the caller receives a refusal. */
+  /**
+   * Handles the requests for one group. If a returned future fails, the caller receives a refusal.
+   */
   public interface Receiver {
     CompletableFuture<Reply> onRequest(Request request, Origin origin);
 

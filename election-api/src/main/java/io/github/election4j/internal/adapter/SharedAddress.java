@@ -21,11 +21,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * An address that is shared by the {@code Election} instances in this process. The transport serves the address from the time the first instance starts until the last instance has closed.
+ * An address that is shared by the {@code Election} instances in this process. The transport serves
+ * the address from the time the first instance starts until the last instance has closed.
  */
 final class SharedAddress {
 
-  /** How long a starting member waits while another member in this process starts or stops serving the address. */
+  /**
+   * How long a starting member waits while another member in this process starts or stops serving
+   * the address.
+   */
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
 
   /**
@@ -51,7 +55,10 @@ final class SharedAddress {
     this.router = router;
   }
 
-  /** Adds a member, and starts serving the member's address if this process is not serving it yet. This method blocks. */
+  /**
+   * Adds a member, and starts serving the member's address if this process is not serving it yet.
+   * This method blocks.
+   */
   static SharedAddress join(
       ByteTransport transport, TransportContext context, Router.Receiver member)
       throws IOException {
@@ -61,7 +68,8 @@ final class SharedAddress {
       SharedAddress shared = OPEN.computeIfAbsent(key, absent -> new SharedAddress(key, router));
       shared.lock();
       try {
-        // The last member to leave may have closed this instance while this thread waited for the lock.
+        // The last member to leave may have closed this instance while this thread waited for the
+        // lock.
         if (shared.equals(OPEN.get(key))) {
           shared.add(transport, context, member);
           return shared;

@@ -10,8 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An address in the form {@code HOST:PORT} or {@code [IPV6]:PORT}. The host and the port are kept exactly as written, including brackets and leading zeros, because a replica's id is derived from the written form.
- * The factory methods accept any string without throwing.
+ * An address in the form {@code HOST:PORT} or {@code [IPV6]:PORT}. The host and the port are kept
+ * exactly as written, including brackets and leading zeros, because a replica's id is derived from
+ * the written form. The factory methods accept any string without throwing.
  */
 public record HostPort(String host, String port) {
 
@@ -28,7 +29,8 @@ public record HostPort(String host, String port) {
   }
 
   /**
-   * Parses an address. Returns empty if the string is not of the form {@code HOST:PORT}; some transports use other address formats.
+   * Parses an address. Returns empty if the string is not of the form {@code HOST:PORT}; some
+   * transports use other address formats.
    */
   public static Optional<HostPort> parse(String text) {
     return FORM.matcher(text).matches() ? split(text) : Optional.empty();
@@ -46,7 +48,8 @@ public record HostPort(String host, String port) {
   }
 
   /**
-   * Returns a canonical form for comparing addresses. The result does not depend on letter case, or on how an IPv6 address is written.
+   * Returns a canonical form for comparing addresses. The result does not depend on letter case, or
+   * on how an IPv6 address is written.
    */
   public static String canonical(String address) {
     String lowerCase = address.toLowerCase(Locale.ROOT);
@@ -72,13 +75,17 @@ public record HostPort(String host, String port) {
   }
 
   /**
-   * Returns whether the host consists of digits and dots. A numeric host is never a host name, even if it is not a valid IPv4 address.
+   * Returns whether the host consists of digits and dots. A numeric host is never a host name, even
+   * if it is not a valid IPv4 address.
    */
   public boolean isNumeric() {
     return NUMERIC.matcher(host).matches();
   }
 
-  /** Returns the host as an IP address without the IPv6 zone; empty for a host name or a malformed address. */
+  /**
+   * Returns the host as an IP address without the IPv6 zone; empty for a host name or a malformed
+   * address.
+   */
   public Optional<IpAddress> ip() {
     Matcher parts = BRACKETS.matcher(host);
     return parts.matches() && parts.group(3).isEmpty()

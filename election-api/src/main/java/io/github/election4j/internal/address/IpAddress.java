@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * An IP address that is parsed and formatted in the same way as an {@code InetAddress}. This record does not use
- * {@code InetAddress}, because the election logic handles addresses and must not depend on classes
- * that perform I/O.
+ * An IP address that is parsed and formatted in the same way as an {@code InetAddress}. This record
+ * does not use {@code InetAddress}, because the election logic handles addresses and must not
+ * depend on classes that perform I/O.
  *
  * @param bytes 4 or 16 numbers from 0 to 255; an IPv4-mapped IPv6 address has 4
  */

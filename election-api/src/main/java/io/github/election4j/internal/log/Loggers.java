@@ -12,12 +12,11 @@ import java.util.Map;
 /**
  * Finds loggers that still work while the JVM shuts down.
  *
- * <p>{@code java.util.logging} removes all handlers and levels in its own shutdown hook, which
- * runs at the same time as the hook that closes a member. The reset also removes Spring Boot's
- * bridge to the application's log. Therefore each call of {@link #get} saves the handlers and
- * levels of the library's loggers, and during a shutdown the method returns a {@link SavedLogger}
- * instead of the system logger. The configuration of {@code java.util.logging} is only read, never
- * changed.
+ * <p>{@code java.util.logging} removes all handlers and levels in its own shutdown hook, which runs
+ * at the same time as the hook that closes a member. The reset also removes Spring Boot's bridge to
+ * the application's log. Therefore each call of {@link #get} saves the handlers and levels of the
+ * library's loggers, and during a shutdown the method returns a {@link SavedLogger} instead of the
+ * system logger. The configuration of {@code java.util.logging} is only read, never changed.
  *
  * @since 0.1
  */
@@ -38,7 +37,8 @@ public final class Loggers {
 
   /**
    * Returns the logger for one log message. Do not cache the logger, because a shutdown may begin
-   * before the next message. This method may block, just as logging may, so call it only from a thread that writes the log.
+   * before the next message. This method may block, just as logging may, so call it only from a
+   * thread that writes the log.
    *
    * @param name one of the constants of this class
    * @return the system logger, or a substitute logger during a shutdown
@@ -55,7 +55,8 @@ public final class Loggers {
     for (String each : List.of(CORE, EVENTS, SOCKET)) {
       current.put(each, SavedLogger.of(each));
     }
-    // Check for a shutdown after copying, because the copy is incomplete if a shutdown began while it was being made.
+    // Check for a shutdown after copying, because the copy is incomplete if a shutdown began while
+    // it was being made.
     if (isJvmShuttingDown()) {
       return saved.getOrDefault(name, logger);
     }
@@ -71,7 +72,8 @@ public final class Loggers {
    */
   public static boolean isJvmShuttingDown() {
     try {
-      // The JDK has no method to query the shutdown state, but removeShutdownHook throws during a shutdown. Otherwise
+      // The JDK has no method to query the shutdown state, but removeShutdownHook throws during a
+      // shutdown. Otherwise
       // the call has no effect, because the current thread is not a registered hook.
       Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
       return false;

@@ -21,8 +21,8 @@ import java.util.logging.SocketHandler;
 import java.util.logging.StreamHandler;
 
 /**
- * Writes to the handlers that a {@code java.util.logging} logger had before the shutdown. The
- * JDK closes these handlers, but the console handler and the bridges to other frameworks still work
+ * Writes to the handlers that a {@code java.util.logging} logger had before the shutdown. The JDK
+ * closes these handlers, but the console handler and the bridges to other frameworks still work
  * after they are closed. If a handler no longer works, the message is written to standard error.
  *
  * <p>This is the only class in the library that needs the {@code java.logging} module.
@@ -122,9 +122,9 @@ record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Han
 
   /**
    * Returns whether a {@link StreamHandler} has been closed; called after publishing to the
-   * handler. A {@code StreamHandler} subclass stops writing once closed, unless the subclass overrides {@code close}. The
-   * handler is considered closed if {@code isLoggable} rejects a record that the handler's level
-   * and filter accept.
+   * handler. A {@code StreamHandler} subclass stops writing once closed, unless the subclass
+   * overrides {@code close}. The handler is considered closed if {@code isLoggable} rejects a
+   * record that the handler's level and filter accept.
    */
   private static boolean wasClosed(Handler handler, LogRecord line) {
     Filter own = handler.getFilter();
@@ -135,7 +135,9 @@ record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Han
   }
 
   /**
-   * Returns whether a handler stops writing when it is closed. The result is based on the handler's type rather than its current state, because a handler that is still open may be closed before the record is written.
+   * Returns whether a handler stops writing when it is closed. The result is based on the handler's
+   * type rather than its current state, because a handler that is still open may be closed before
+   * the record is written.
    */
   private static boolean stopsWhenClosed(Handler handler) {
     return handler instanceof FileHandler

@@ -11,7 +11,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The replicated state of one job. Only a leader writes records, and each write has a higher {@link Version} than the previous write. Merging two records keeps the one with the higher version, so merging is idempotent and order-independent.
+ * The replicated state of one job. Only a leader writes records, and each write has a higher {@link
+ * Version} than the previous write. Merging two records keeps the one with the higher version, so
+ * merging is idempotent and order-independent.
  */
 public record JobRecord(
     String name,
@@ -27,12 +29,18 @@ public record JobRecord(
   static final int MAX_SCHEDULE_LENGTH = 96;
 
   /**
-   * The name of a special record that does not belong to any job. A new leader that is <em>in doubt</em> writes this record. Being in doubt means that earlier leaders may have started ticks that are missing from the records. The record stores the time at which the new leadership began; any tick up to that time may already have started. The record {@linkplain #isClosed is closed}, so no version of the library lists it as a job.
+   * The name of a special record that does not belong to any job. A new leader that is <em>in
+   * doubt</em> writes this record. Being in doubt means that earlier leaders may have started ticks
+   * that are missing from the records. The record stores the time at which the new leadership
+   * began; any tick up to that time may already have started. The record {@linkplain #isClosed is
+   * closed}, so no version of the library lists it as a job.
    */
   public static final String DOUBT = "\0doubt";
 
   /**
-   * Every version of the library uses this string and {@link #AT_LEAST_ONCE} in the {@code schedule} description. A member that has not scheduled the job looks for the two strings to determine the kind of job.
+   * Every version of the library uses this string and {@link #AT_LEAST_ONCE} in the {@code
+   * schedule} description. A member that has not scheduled the job looks for the two strings to
+   * determine the kind of job.
    */
   private static final String FIXED_DELAY = "with a delay of ";
 
@@ -54,7 +62,8 @@ public record JobRecord(
    *
    * @param covered no tick up to this time may start, except for {@code open}
    * @param next the first tick after {@code covered}, according to the leader's schedule
-   * @param open the latest tick that has started; empty once a run has succeeded or failed, or the tick has been abandoned
+   * @param open the latest tick that has started; empty once a run has succeeded or failed, or the
+   *     tick has been abandoned
    * @param crashes the number of runs of the {@code open} tick whose outcome is unknown
    */
   public record Plan(Instant covered, Optional<Instant> next, Optional<Instant> open, int crashes) {
@@ -112,7 +121,8 @@ public record JobRecord(
   }
 
   /**
-   * Returns a copy of this record with the given outcome, and with the latest run, if any, marked as ended.
+   * Returns a copy of this record with the given outcome, and with the latest run, if any, marked
+   * as ended.
    */
   public JobRecord ended(Outcome outcome, Optional<Success> newSuccess) {
     Optional<Start> ended =
@@ -134,7 +144,8 @@ public record JobRecord(
 
   /**
    * Returns whether the job's schedule uses {@code atLeastOnceWithin}. Also returns true if {@code
-   * schedule} may have been truncated, because the missing part may mention {@code atLeastOnceWithin}.
+   * schedule} may have been truncated, because the missing part may mention {@code
+   * atLeastOnceWithin}.
    */
   public boolean mayRepeat() {
     return schedule.contains(AT_LEAST_ONCE) || schedule.length() == MAX_SCHEDULE_LENGTH;

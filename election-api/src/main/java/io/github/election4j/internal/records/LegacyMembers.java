@@ -7,10 +7,13 @@ package io.github.election4j.internal.records;
 import java.util.OptionalLong;
 
 /**
- * Tracks when a <em>legacy</em> leader was last known to be alive. A legacy leader does not keep job records, because its library version or its transport does not support envelopes
- * (design, section 10 rule 8). A legacy leader is assumed to have run all ticks up to the time at which it was last known to be alive.
+ * Tracks when a <em>legacy</em> leader was last known to be alive. A legacy leader does not keep
+ * job records, because its library version or its transport does not support envelopes (design,
+ * section 10 rule 8). A legacy leader is assumed to have run all ticks up to the time at which it
+ * was last known to be alive.
  *
- * <p>The member's executor calls the methods that report heartbeats and disconnections. The other methods are called on the worker thread that schedules the jobs.
+ * <p>The member's executor calls the methods that report heartbeats and disconnections. The other
+ * methods are called on the worker thread that schedules the jobs.
  */
 public final class LegacyMembers {
 
@@ -25,7 +28,8 @@ public final class LegacyMembers {
   private volatile long legacyTerm = -1;
 
   /**
-   * When the latest legacy leader was last known to be alive. This field is set when a heartbeat from a later term arrives.
+   * When the latest legacy leader was last known to be alive. This field is set when a heartbeat
+   * from a later term arrives.
    */
   private volatile OptionalLong earlierNanos = OptionalLong.empty();
 
@@ -49,8 +53,10 @@ public final class LegacyMembers {
   }
 
   /**
-   * Records that a peer has released its lease, or that its connections have closed. If the peer is the leader and its next heartbeat is not yet overdue, the leader is assumed to have run its jobs until now. Without this rule, a run that began after the last heartbeat would be repeated after
-   * a crash.
+   * Records that a peer has released its lease, or that its connections have closed. If the peer is
+   * the leader and its next heartbeat is not yet overdue, the leader is assumed to have run its
+   * jobs until now. Without this rule, a run that began after the last heartbeat would be repeated
+   * after a crash.
    */
   public void onGone(String peer, long heartbeatNanos, long nowNanos) {
     if (peer.equals(connected)) {

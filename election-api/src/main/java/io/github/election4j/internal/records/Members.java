@@ -9,7 +9,8 @@ import io.github.election4j.wire.ConfigurationMember;
 import java.util.Optional;
 
 /**
- * A snapshot of the cluster as one member sees it. {@code leader} is the elected leader, which is not necessarily active.
+ * A snapshot of the cluster as one member sees it. {@code leader} is the elected leader, which is
+ * not necessarily active.
  */
 public record Members(
     String self, long term, Optional<String> leader, Configuration configuration) {

@@ -5,8 +5,8 @@
 package io.github.election4j.internal.records;
 
 /**
- * The result of a new leader's initial read of the job records. The result indicates whether the records
- * contain all ticks that earlier leaders have started.
+ * The result of a new leader's initial read of the job records. The result indicates whether the
+ * records contain all ticks that earlier leaders have started.
  */
 public sealed interface ReadResult {
 

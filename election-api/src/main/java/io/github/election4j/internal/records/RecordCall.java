@@ -18,7 +18,8 @@ public record RecordCall(String peer, RecordMessage request, Receiver receiver) 
     void onFailure(long nowNanos);
 
     /**
-     * Reports that the peer is a <em>legacy</em> member: its library version or its transport does not support envelopes.
+     * Reports that the peer is a <em>legacy</em> member: its library version or its transport does
+     * not support envelopes.
      */
     void onUnsupported();
   }

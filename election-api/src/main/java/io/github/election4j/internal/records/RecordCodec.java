@@ -27,8 +27,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Encodes a {@link RecordMessage} as an {@link Envelope}, and decodes such envelopes. {@link #KINDS} defines the envelope's kind code. The field types below are defined on the manual's protocol page, except
- * that {@code text} uses the modified UTF-8 of {@link java.io.DataInput}. A time is encoded as the seconds since 1970 (a long), followed by the nanoseconds (an int).
+ * Encodes a {@link RecordMessage} as an {@link Envelope}, and decodes such envelopes. {@link
+ * #KINDS} defines the envelope's kind code. The field types below are defined on the manual's
+ * protocol page, except that {@code text} uses the modified UTF-8 of {@link java.io.DataInput}. A
+ * time is encoded as the seconds since 1970 (a long), followed by the nanoseconds (an int).
  *
  * <pre>
  * Body     identity, term, after, through, memory.configuration, memory.completeTerm: long each;
@@ -73,8 +75,9 @@ public final class RecordCodec {
       List.of(Outcome.SUCCEEDED, Outcome.FAILED, Outcome.INTERRUPTED, Outcome.UNKNOWN);
 
   /**
-   * The largest number of seconds before or after 1970 that can be encoded. The limit is the range of {@code LocalDate}
-   * minus a margin, so that applying a time zone or adding a duration does not overflow.
+   * The largest number of seconds before or after 1970 that can be encoded. The limit is the range
+   * of {@code LocalDate} minus a margin, so that applying a time zone or adding a duration does not
+   * overflow.
    */
   private static final long MAX_SECONDS = 31_000_000_000_000_000L;
 
@@ -199,7 +202,8 @@ public final class RecordCodec {
   }
 
   /**
-   * Decodes a message. Throws {@link UnsupportedOperationException} if the envelope's kind is unknown, which can happen because a later library version may add new kinds.
+   * Decodes a message. Throws {@link UnsupportedOperationException} if the envelope's kind is
+   * unknown, which can happen because a later library version may add new kinds.
    */
   public static RecordMessage decode(Envelope envelope) throws IOException {
     if (envelope.kind() < 1 || envelope.kind() > KINDS.size()) {

@@ -19,14 +19,16 @@ public interface RecordFile {
   RecordFile NONE = new RecordFile() {};
 
   /**
-   * Returns the saved records. From now on, whenever the file is written, the records to save are obtained from {@code current}.
+   * Returns the saved records. From now on, whenever the file is written, the records to save are
+   * obtained from {@code current}.
    */
   default List<JobRecord> open(Supplier<Stream<JobRecord>> current) {
     return List.of();
   }
 
   /**
-   * Reports that a record has changed. The file is next written {@code interval} after the previous write, unless an earlier write is already scheduled.
+   * Reports that a record has changed. The file is next written {@code interval} after the previous
+   * write, unless an earlier write is already scheduled.
    */
   default void onChanged(Duration interval) {}
 }

@@ -18,27 +18,31 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Replicates the job records during one leadership. The leader first reads the other members' records, and then sends its own records to all members (design, section 10 rules 2 to 4). At most
+ * Replicates the job records during one leadership. The leader first reads the other members'
+ * records, and then sends its own records to all members (design, section 10 rules 2 to 4). At most
  * one call to each peer is in flight, so records that change during a call are batched into the
  * next message.
  */
 public final class RecordLeader {
 
   /**
-   * The interval at which changes are sent to a peer when no run is waiting for them to be confirmed, or when the peer is not a voter.
+   * The interval at which changes are sent to a peer when no run is waiting for them to be
+   * confirmed, or when the peer is not a voter.
    */
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * The initial retry delay for a call to a peer whose reply is needed to start a tick or to finish the initial read of the records. The delay applies after a failed call, and after a call that ended in {@link
-   * PeerState#TOO_EARLY}.
+   * The initial retry delay for a call to a peer whose reply is needed to start a tick or to finish
+   * the initial read of the records. The delay applies after a failed call, and after a call that
+   * ended in {@link PeerState#TOO_EARLY}.
    */
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** The phases of a leadership, in chronological order. */
   private enum Phase {
     /**
-     * The leader is reading its peers' records. Writes are not allowed, because a write could replace a record that has not been read yet.
+     * The leader is reading its peers' records. Writes are not allowed, because a write could
+     * replace a record that has not been read yet.
      */
     READING,
     /**
@@ -46,7 +50,10 @@ public final class RecordLeader {
      * records as complete when it sends them.
      */
     IN_DOUBT,
-    /** The records are complete, so a peer that has received them all may treat its own copy as complete. */
+    /**
+     * The records are complete, so a peer that has received them all may treat its own copy as
+     * complete.
+     */
     COMPLETE,
     /**
      * The leader will not claim any more ticks in this term, and sends its records marked as final.
@@ -62,14 +69,18 @@ public final class RecordLeader {
      */
     TOO_EARLY,
     /**
-     * The latest call failed. Until the peer replies, the leader retries at increasing intervals, with messages that carry no records.
+     * The latest call failed. Until the peer replies, the leader retries at increasing intervals,
+     * with messages that carry no records.
      */
     FAILING,
     /** The peer does not support envelopes, and is not called again until it restarts. */
     LEGACY
   }
 
-  /** Whether the last message of a {@link #flush} has been sent to a peer, and whether the peer has confirmed it. */
+  /**
+   * Whether the last message of a {@link #flush} has been sent to a peer, and whether the peer has
+   * confirmed it.
+   */
   private enum Flush {
     NOT_SENT,
     SENT,
@@ -114,7 +125,8 @@ public final class RecordLeader {
   void update(Configuration current, long nowNanos) {
     tryEndRead();
     // Keep the old configuration while a peer's records are still being read. The previous leader
-    // has the newest records, and a leader that is shutting down may be removed from the configuration
+    // has the newest records, and a leader that is shutting down may be removed from the
+    // configuration
     // before its reply arrives.
     if (!isReading() || !awaitsAnswer()) {
       setConfiguration(current, nowNanos);
@@ -136,7 +148,8 @@ public final class RecordLeader {
   }
 
   /**
-   * Reports that a peer has restarted. The new process may lack records, and may run a different library version.
+   * Reports that a peer has restarted. The new process may lack records, and may run a different
+   * library version.
    */
   void onRestarted(String id) {
     Peer peer = peers.get(id);
@@ -156,7 +169,8 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns whether {@code others} voters form a majority. If {@code withSelf} is true and this leader is a voter, the leader is counted in addition to {@code others}.
+   * Returns whether {@code others} voters form a majority. If {@code withSelf} is true and this
+   * leader is a voter, the leader is counted in addition to {@code others}.
    */
   private boolean isMajority(int others, boolean withSelf) {
     return others + (withSelf && configuration.isVoter(self) ? 1 : 0) >= configuration.quorum();
@@ -166,7 +180,9 @@ public final class RecordLeader {
 
   /**
    * Ends the {@link Phase#READING} phase as soon as the records are certain to be complete.
-   * Otherwise the phase ends when a majority and every reachable member have answered. Observers do not count towards a majority, but the leader still reads from them, because an observer may hold the only remaining copy of a record.
+   * Otherwise the phase ends when a majority and every reachable member have answered. Observers do
+   * not count towards a majority, but the leader still reads from them, because an observer may
+   * hold the only remaining copy of a record.
    */
   private void tryEndRead() {
     if (!isReading() || configuration.members().isEmpty()) {
@@ -179,11 +195,14 @@ public final class RecordLeader {
             || hasPreviousTerm(store.memory())
             || anyPeer(peer -> peer.answer.filter(this::hasPreviousTerm).isPresent());
     if (certain || (isMajority(voters(peer -> !peer.isUnread()), true) && !awaitsAnswer())) {
-      // If this process has followed a leader, the cluster is not new. The earlier leader may since have been removed from the configuration, and is therefore treated as a member that has not answered.
+      // If this process has followed a leader, the cluster is not new. The earlier leader may since
+      // have been removed from the configuration, and is therefore treated as a member that has not
+      // answered.
       boolean isNewCluster = store.isEmpty() && !anyPeer(Peer::isUnread) && !hasFollowed;
       OptionalLong assumedNanos = legacy.ranUntilNanos();
       // A legacy voter has no records to read, so the leader relies on the heartbeats and records
-      // that this process has received. A process that has just started has not received any yet, and the records in its file may be stale.
+      // that this process has received. A process that has just started has not received any yet,
+      // and the records in its file may be stale.
       boolean hasWitnessed = hasFollowed || store.memory().configuration() > 0;
       if (certain
           || isNewCluster
@@ -208,8 +227,11 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns whether a voter with the given {@code memory} counts towards the majority that the initial read needs. Safety: a restarted voter may have lost a record that it confirmed earlier, so the voter does not count until it has received all of a leader's records. In addition, two majorities are certain to share a
-   * voter only if their configurations are at most one change apart.
+   * Returns whether a voter with the given {@code memory} counts towards the majority that the
+   * initial read needs. Safety: a restarted voter may have lost a record that it confirmed earlier,
+   * so the voter does not count until it has received all of a leader's records. In addition, two
+   * majorities are certain to share a voter only if their configurations are at most one change
+   * apart.
    */
   private boolean remembers(Memory memory) {
     return memory.configuration() > 0
@@ -217,7 +239,8 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns whether {@code memory} describes a store that contains every tick that was claimed in the previous term. Only leaders write records, so such a store is up to date.
+   * Returns whether {@code memory} describes a store that contains every tick that was claimed in
+   * the previous term. Only leaders write records, so such a store is up to date.
    */
   private boolean hasPreviousTerm(Memory memory) {
     return memory.completeTerm() > 0 && memory.completeTerm() == term - 1;
@@ -237,8 +260,9 @@ public final class RecordLeader {
 
   /**
    * If the records may be incomplete, writes the {@link JobRecord#DOUBT} record, which indicates
-   * that any tick up to {@code gained} may have started. Later leaders rely on this leader's records, so the uncertainty must be passed on to them, even for jobs that this leader has not scheduled.
-   * Call this method before any other write.
+   * that any tick up to {@code gained} may have started. Later leaders rely on this leader's
+   * records, so the uncertainty must be passed on to them, even for jobs that this leader has not
+   * scheduled. Call this method before any other write.
    */
   public void recordDoubt(Instant gained) {
     if (phase == Phase.IN_DOUBT) {
@@ -253,7 +277,8 @@ public final class RecordLeader {
   }
 
   /**
-   * Schedules a call to each peer after the phase or the configuration has changed. If the records are complete, this method also updates the local store's {@link Memory}.
+   * Schedules a call to each peer after the phase or the configuration has changed. If the records
+   * are complete, this method also updates the local store's {@link Memory}.
    */
   private void announce() {
     peers.values().forEach(peer -> peer.needsCall = true);
@@ -265,8 +290,8 @@ public final class RecordLeader {
   // ---- writing
 
   /**
-   * Writes a record, and returns the position of the write in the store. An {@code urgent} write is sent to the voters at
-   * once.
+   * Writes a record, and returns the position of the write in the store. An {@code urgent} write is
+   * sent to the voters at once.
    */
   public long write(JobRecord record, boolean urgent) {
     store.write(record, term);
@@ -275,8 +300,9 @@ public final class RecordLeader {
   }
 
   /**
-   * Returns whether a majority of the voters has stored the records up to {@code position}. Legacy voters
-   * cannot confirm records, so they count towards the majority once every other voter has either confirmed the position or stopped replying.
+   * Returns whether a majority of the voters has stored the records up to {@code position}. Legacy
+   * voters cannot confirm records, so they count towards the majority once every other voter has
+   * either confirmed the position or stopped replying.
    */
   public boolean isCommitted(long position) {
     int holding = voters(peer -> !peer.isLegacy() && peer.held >= position);
@@ -309,9 +335,10 @@ public final class RecordLeader {
   }
 
   /**
-   * Immediately sends all records, and marks them as final. The mark means that this leader will not claim any
-   * more ticks in this term. The next leader can therefore rely on these records after this leader has stopped. Returns true when a majority has confirmed the final records, or when all remaining
-   * voters are failing or are legacy members.
+   * Immediately sends all records, and marks them as final. The mark means that this leader will
+   * not claim any more ticks in this term. The next leader can therefore rely on these records
+   * after this leader has stopped. Returns true when a majority has confirmed the final records, or
+   * when all remaining voters are failing or are legacy members.
    */
   public boolean flush() {
     urgentPosition = store.position();
@@ -326,7 +353,10 @@ public final class RecordLeader {
     return isMajority(voters(Peer::isFlushed), true) || !awaitsFlush();
   }
 
-  /** Returns whether a {@link #flush} confirmation is outstanding from any voter that is still expected to reply. */
+  /**
+   * Returns whether a {@link #flush} confirmation is outstanding from any voter that is still
+   * expected to reply.
+   */
   public boolean awaitsFlush() {
     return voters(peer -> peer.mayAnswer() && !peer.isFlushed()) > 0;
   }
@@ -371,7 +401,8 @@ public final class RecordLeader {
     private long read;
 
     /**
-     * The {@link Memory} that the peer has reported. Empty until all of the peer's records have been read.
+     * The {@link Memory} that the peer has reported. Empty until all of the peer's records have
+     * been read.
      */
     private Optional<Memory> answer = Optional.empty();
 
@@ -466,7 +497,8 @@ public final class RecordLeader {
 
     private void onRecords(RecordMessage reply) {
       state = PeerState.RESPONSIVE;
-      // Ignore records that arrive after the read has ended, because a merge could change a record that this leader has already used to plan or claim a tick.
+      // Ignore records that arrive after the read has ended, because a merge could change a record
+      // that this leader has already used to plan or claim a tick.
       if (isReading()) {
         reply.records().forEach(store::merge);
         read = reply.through();

@@ -7,7 +7,9 @@ package io.github.election4j.internal.records;
 import java.util.List;
 
 /**
- * A request or reply in the replication of job records. Each member numbers the changes to its {@link RecordStore} consecutively, and the number of a record's latest change is the record's <em>position</em>. A message carries the records in a range of positions.
+ * A request or reply in the replication of job records. Each member numbers the changes to its
+ * {@link RecordStore} consecutively, and the number of a record's latest change is the record's
+ * <em>position</em>. A message carries the records in a range of positions.
  *
  * @param term the leader's term
  * @param after where the range begins, exclusive
@@ -27,14 +29,18 @@ public record RecordMessage(
     SOME_RECORDS,
     LAST_RECORDS,
     /**
-     * A request that carries the leader's records. If the records span several messages, {@code memory} is set only
-     * in the last message.
+     * A request that carries the leader's records. If the records span several messages, {@code
+     * memory} is set only in the last message.
      */
     APPEND,
-    /** A reply to {@link #APPEND}: the follower has all of the leader's records up to the position {@code through}. */
+    /**
+     * A reply to {@link #APPEND}: the follower has all of the leader's records up to the position
+     * {@code through}.
+     */
     APPENDED,
     /**
-     * A refusal: the receiver does not recognize the sender as its leader in the request's term, or does not do so yet.
+     * A refusal: the receiver does not recognize the sender as its leader in the request's term, or
+     * does not do so yet.
      */
     NOT_FOLLOWING,
     /**
@@ -47,7 +53,8 @@ public record RecordMessage(
   /**
    * Describes how complete a store is. Both values are 0 in a new process.
    *
-   * @param configuration the configuration version that was current when the store last contained all of the leader's records
+   * @param configuration the configuration version that was current when the store last contained
+   *     all of the leader's records
    * @param completeTerm the latest term for which the store contains every claimed tick, because
    *     this process was the leader of that term, or received the final records of that term's
    *     leader

@@ -22,7 +22,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Holds the job records of one member in memory. Each change is assigned a sequence number, its <em>position</em>, so the store can list the changes after a given position. {@link #find} and {@link #all} may be called from any thread; the other methods are not thread-safe.
+ * Holds the job records of one member in memory. Each change is assigned a sequence number, its
+ * <em>position</em>, so the store can list the changes after a given position. {@link #find} and
+ * {@link #all} may be called from any thread; the other methods are not thread-safe.
  */
 public final class RecordStore {
 
@@ -43,7 +45,8 @@ public final class RecordStore {
   private static final Duration SAVE_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * The interval at which the records of {@linkplain #isPoller frequent jobs} are saved. These records change constantly, and if a run is lost, the job's next run takes its place anyway.
+   * The interval at which the records of {@linkplain #isPoller frequent jobs} are saved. These
+   * records change constantly, and if a run is lost, the job's next run takes its place anyway.
    */
   private static final Duration POLLER_INTERVAL = Duration.ofMinutes(1);
 
@@ -59,7 +62,8 @@ public final class RecordStore {
   private Memory memory = Memory.NONE;
 
   /**
-   * Creates an empty store. The records of jobs that this member has scheduled never expire and are never evicted. {@code maxBatchBytes} limits the size of the records in one message.
+   * Creates an empty store. The records of jobs that this member has scheduled never expire and are
+   * never evicted. {@code maxBatchBytes} limits the size of the records in one message.
    */
   public RecordStore(Predicate<String> isScheduledHere, int maxBatchBytes) {
     isKept = isScheduledHere.or(JobRecord.DOUBT::equals);
@@ -72,7 +76,8 @@ public final class RecordStore {
    * regarded as complete.
    */
   public void restore(RecordFile file) {
-    // The DOUBT record is not saved. A restarted member either receives the DOUBT record from the leader, or becomes the leader and writes a new DOUBT record.
+    // The DOUBT record is not saved. A restarted member either receives the DOUBT record from the
+    // leader, or becomes the leader and writes a new DOUBT record.
     Predicate<JobRecord> isSaved = record -> !record.name().equals(JobRecord.DOUBT);
     file.open(() -> byName.values().stream().map(Entry::record).filter(isSaved))
         .forEach(this::merge);
@@ -144,7 +149,8 @@ public final class RecordStore {
         // Evict down to 90% of the limit, to avoid another scan for every new record.
         Predicate<JobRecord> evictable =
             old -> bytes > MAX_BYTES / 10 * 9 && !isKept.test(old.name());
-        // Evict the closed records (see JobRecord.isClosed) first, because losing any other record can cause a tick
+        // Evict the closed records (see JobRecord.isClosed) first, because losing any other record
+        // can cause a tick
         // to run twice.
         removeIf(evictable.and(JobRecord::isClosed));
         removeIf(evictable);
@@ -157,7 +163,9 @@ public final class RecordStore {
   }
 
   /**
-   * Removes expired records. Also removes records from terms higher than {@code term}, because a write in {@code term} could never replace them. Such records exist only if the term has gone backwards, for example because a new cluster was formed with a wrong clock.
+   * Removes expired records. Also removes records from terms higher than {@code term}, because a
+   * write in {@code term} could never replace them. Such records exist only if the term has gone
+   * backwards, for example because a new cluster was formed with a wrong clock.
    */
   void removeOutdated(long term, Instant now) {
     removeIf(record -> record.version().term() > term || isExpired(record, now));
@@ -181,8 +189,8 @@ public final class RecordStore {
   }
 
   /**
-   * Returns a message that contains the records after the position {@code after}, up to the size limit for one message. The message has
-   * an empty {@link Memory}.
+   * Returns a message that contains the records after the position {@code after}, up to the size
+   * limit for one message. The message has an empty {@link Memory}.
    */
   RecordMessage changesAfter(long after, Kind kind, long term) {
     List<JobRecord> records = new ArrayList<>();

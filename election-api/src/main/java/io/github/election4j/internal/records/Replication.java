@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 
 /**
  * Replicates the job records for one member. On a follower, this class answers the leader's
- * requests. On the elected leader, it delegates to a {@link RecordLeader}. Nothing is sent until some member of the cluster schedules a job. The caller reports each event, and then calls {@link #update} and {@link
- * #poll}. Not thread-safe.
+ * requests. On the elected leader, it delegates to a {@link RecordLeader}. Nothing is sent until
+ * some member of the cluster schedules a job. The caller reports each event, and then calls {@link
+ * #update} and {@link #poll}. Not thread-safe.
  */
 public final class Replication {
 
@@ -56,7 +57,8 @@ public final class Replication {
   }
 
   /**
-   * Reports that job records must be replicated, because this member has scheduled a job, or has become the active leader and started its {@code Timetable}.
+   * Reports that job records must be replicated, because this member has scheduled a job, or has
+   * become the active leader and started its {@code Timetable}.
    */
   public void onNeeded() {
     wanted = true;
@@ -79,7 +81,9 @@ public final class Replication {
     return leader.map(RecordLeader::progress).orElse(OptionalLong.empty());
   }
 
-  /** Returns whether this member is a follower and has received all of the current leader's records. */
+  /**
+   * Returns whether this member is a follower and has received all of the current leader's records.
+   */
   public boolean isCaughtUp() {
     return hasLeader && isCaughtUp;
   }
@@ -128,7 +132,9 @@ public final class Replication {
       return RecordMessage.of(Kind.PROBE, request.term(), 0);
     }
     // Safety: terms only increase. So a member that has answered a new leader's READ rejects
-    // every APPEND from an earlier leader. Otherwise the earlier leader could start a tick that is missing from the new leader's records. A READ is accepted before the new leader's first heartbeat, because
+    // every APPEND from an earlier leader. Otherwise the earlier leader could start a tick that is
+    // missing from the new leader's records. A READ is accepted before the new leader's first
+    // heartbeat, because
     // a previous leader that is shutting down may never receive that heartbeat.
     boolean mayAsk =
         request.kind() == Kind.READ
@@ -164,8 +170,8 @@ public final class Replication {
   }
 
   /**
-   * Stores an update to a job's record, such as the end of a run, after this member has stopped leading in {@code ledTerm}. A later
-   * leader's record of the same job takes precedence.
+   * Stores an update to a job's record, such as the end of a run, after this member has stopped
+   * leading in {@code ledTerm}. A later leader's record of the same job takes precedence.
    */
   public void writeLate(JobRecord record, long ledTerm) {
     store.write(record, ledTerm);
@@ -199,7 +205,8 @@ public final class Replication {
   }
 
   /**
-   * Determines whether the leader of one term keeps job records. A follower has to send a request, because even a leader that supports records does not send any until they are needed.
+   * Determines whether the leader of one term keeps job records. A follower has to send a request,
+   * because even a leader that supports records does not send any until they are needed.
    */
   private final class Probe implements RecordCall.Receiver {
 

@@ -17,9 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The counters, timeouts, eligibility and cautions (warnings about risks) that a member reports to an operator. {@code PeersReply} is released API and cannot be extended, so these values are sent in its map of named numbers.
- * {@link #encode} and {@link #decode} convert to and from that map, so no other code depends on the
- * keys for timeouts, eligibility and cautions. Immutable.
+ * The counters, timeouts, eligibility and cautions (warnings about risks) that a member reports to
+ * an operator. {@code PeersReply} is released API and cannot be extended, so these values are sent
+ * in its map of named numbers. {@link #encode} and {@link #decode} convert to and from that map, so
+ * no other code depends on the keys for timeouts, eligibility and cautions. Immutable.
  */
 public final class MemberReport {
 
@@ -31,10 +32,16 @@ public final class MemberReport {
   private static final List<String> TIME_KEYS =
       List.of(HEARTBEAT, MIN_TIMEOUT, MAX_TIMEOUT, RPC_TIMEOUT, PROMISE);
 
-  /** The key prefix for a reason why the member may not lead. The reason follows the prefix, and the key maps to 1. */
+  /**
+   * The key prefix for a reason why the member may not lead. The reason follows the prefix, and the
+   * key maps to 1.
+   */
   private static final String NOT_ELIGIBLE = "not-eligible-";
 
-  /** The key prefix for an entry of {@link #cautions()}. The caution's name follows the prefix, and the key maps to 1. */
+  /**
+   * The key prefix for an entry of {@link #cautions()}. The caution's name follows the prefix, and
+   * the key maps to 1.
+   */
   private static final String CAUTION = "caution-";
 
   /**
@@ -66,7 +73,8 @@ public final class MemberReport {
   private final List<String> cautions;
 
   /**
-   * Creates a report. A counter is dropped if its key is reserved for the timeouts, eligibility or cautions, as may happen with a transport's counters.
+   * Creates a report. A counter is dropped if its key is reserved for the timeouts, eligibility or
+   * cautions, as may happen with a transport's counters.
    */
   public MemberReport(
       Map<String, Long> counters,
@@ -162,16 +170,17 @@ public final class MemberReport {
   }
 
   /**
-   * Returns the reasons why the member may not lead, such as {@code task-hangs}. A member that runs a newer version may report reasons that this version does not define.
+   * Returns the reasons why the member may not lead, such as {@code task-hangs}. A member that runs
+   * a newer version may report reasons that this version does not define.
    */
   public List<String> ineligibility() {
     return ineligibility;
   }
 
   /**
-   * Returns the names of the risks that the member has detected but that do not stop it from working, such as {@code
-   * minority-bootstrap}. A member that runs a newer version may report names that this version does not
-   * define.
+   * Returns the names of the risks that the member has detected but that do not stop it from
+   * working, such as {@code minority-bootstrap}. A member that runs a newer version may report
+   * names that this version does not define.
    */
   public List<String> cautions() {
     return cautions;

@@ -17,7 +17,8 @@ import java.util.TreeSet;
 
 /**
  * A queue of jobs, ordered by the time at which each job is due. Adding or removing a job takes
- * logarithmic time. Ticks are ordered by the wall clock and delays by the monotonic clock, so the entries need no reordering when the offset between the two clocks changes.
+ * logarithmic time. Ticks are ordered by the wall clock and delays by the monotonic clock, so the
+ * entries need no reordering when the offset between the two clocks changes.
  */
 final class DueQueue<J> {
 

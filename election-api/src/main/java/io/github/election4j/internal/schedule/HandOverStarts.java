@@ -13,16 +13,18 @@ import java.util.SequencedSet;
 
 /**
  * Decides which jobs may still start during a hand-over (design, section 10 rule 7). A job starts
- * only while a run that began before the hand-over is still in progress, and only if the earlier run has already lasted twice as long as the new run is expected to take. For example, a short polling job
- * keeps running while the hand-over waits for a long report. Runs that start during the hand-over
- * do not enable other jobs to start, so the jobs cannot prolong the hand-over indefinitely.
+ * only while a run that began before the hand-over is still in progress, and only if the earlier
+ * run has already lasted twice as long as the new run is expected to take. For example, a short
+ * polling job keeps running while the hand-over waits for a long report. Runs that start during the
+ * hand-over do not enable other jobs to start, so the jobs cannot prolong the hand-over
+ * indefinitely.
  */
 final class HandOverStarts {
 
   /**
    * The minimum time between a tick and a hand-over to a legacy member, which is a member that does
-   * not keep job records. A legacy member assumes that all ticks up to the previous leader's last heartbeat have run,
-   * so the margin must cover a heartbeat interval and clock skew.
+   * not keep job records. A legacy member assumes that all ticks up to the previous leader's last
+   * heartbeat have run, so the margin must cover a heartbeat interval and clock skew.
    */
   private static final long MARGIN_NANOS = Duration.ofMillis(200).toNanos();
 
@@ -42,7 +44,9 @@ final class HandOverStarts {
 
   private final long beganNanos;
 
-  /** The monotonic time at which the remaining runs are interrupted. No run starts after this time. */
+  /**
+   * The monotonic time at which the remaining runs are interrupted. No run starts after this time.
+   */
   final long interruptNanos;
 
   /** The runs that started before the hand-over and have not ended, oldest first. */
@@ -63,7 +67,9 @@ final class HandOverStarts {
   }
 
   /**
-   * Records that the hand-over is now waiting only for scheduled runs of this term. The member's tasks, its other calls of {@code runIfLeader} and {@code runJobIfLeader}, and all runs from earlier terms have ended.
+   * Records that the hand-over is now waiting only for scheduled runs of this term. The member's
+   * tasks, its other calls of {@code runIfLeader} and {@code runJobIfLeader}, and all runs from
+   * earlier terms have ended.
    */
   void onOtherWorkEnded() {
     otherWorkEnded = true;
@@ -109,8 +115,10 @@ final class HandOverStarts {
   }
 
   /**
-   * Returns the time left in the pause before a hand-over to a legacy member. The result is zero or less if no pause is in progress. During the
-   * pause, a job whose tick is less than {@link #MARGIN_NANOS} overdue may start even if all earlier runs have ended or the job's duration is unknown.
+   * Returns the time left in the pause before a hand-over to a legacy member. The result is zero or
+   * less if no pause is in progress. During the pause, a job whose tick is less than {@link
+   * #MARGIN_NANOS} overdue may start even if all earlier runs have ended or the job's duration is
+   * unknown.
    */
   long nanosLeftOfPause(Now now) {
     return pauseNanos.isEmpty()
@@ -120,7 +128,9 @@ final class HandOverStarts {
   }
 
   /**
-   * Returns the nanoseconds to wait before checking again whether a hand-over to a legacy member can proceed. The result is zero or less if the current time is far enough from both the job's previous tick and its next tick.
+   * Returns the nanoseconds to wait before checking again whether a hand-over to a legacy member
+   * can proceed. The result is zero or less if the current time is far enough from both the job's
+   * previous tick and its next tick.
    */
   static long nanosUntilClear(Ticks ticks, Now now) {
     long untilNext =

@@ -23,7 +23,8 @@ final class InfrequentRuns {
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * Limits the number of logged runs. Otherwise 10,000 jobs with the same tick would overflow the log queue and cause warnings to be dropped.
+   * Limits the number of logged runs. Otherwise 10,000 jobs with the same tick would overflow the
+   * log queue and cause warnings to be dropped.
    */
   private static final int MAX_RUNS_PER_SECOND = 200;
 

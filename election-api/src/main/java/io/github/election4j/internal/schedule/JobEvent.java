@@ -7,7 +7,8 @@ package io.github.election4j.internal.schedule;
 import java.time.Instant;
 
 /**
- * A job event that is reported to the operator. The result of {@link #text} is written to the log, and the simulation tests inspect the record components.
+ * A job event that is reported to the operator. The result of {@link #text} is written to the log,
+ * and the simulation tests inspect the record components.
  *
  * @param tick the tick that the event is about, or the first tick if the event concerns several
  * @param detail the part of the log message that follows the job's quoted name

@@ -38,7 +38,8 @@ public final class JobNames {
   }
 
   /**
-   * Validates a new job and reserves its name. This method evaluates the job's schedule, which may run application code.
+   * Validates a new job and reserves its name. This method evaluates the job's schedule, which may
+   * run application code.
    */
   public JobState add(String name, Schedule schedule, Now added, Predicate<StartedRun> starter) {
     Instant now = added.wall();
@@ -112,9 +113,10 @@ public final class JobNames {
   }
 
   /**
-   * Implements {@code Election.jobs}. Returns the jobs that this member has scheduled, and any other jobs for which this member holds a record. If the leader has not scheduled one of this member's jobs,
-   * the result contains the next tick according to this member's schedule, so the job eventually
-   * appears as overdue.
+   * Implements {@code Election.jobs}. Returns the jobs that this member has scheduled, and any
+   * other jobs for which this member holds a record. If the leader has not scheduled one of this
+   * member's jobs, the result contains the next tick according to this member's schedule, so the
+   * job eventually appears as overdue.
    */
   public List<JobStatus> list(RecordStore store, Now now, boolean leaderKeepsRecords) {
     Map<String, JobStatus> jobs = new TreeMap<>();

@@ -35,19 +35,22 @@ public final class JobState {
   final Instant earliestTick;
 
   /**
-   * Starts a run, or returns false if the run cannot start. {@link Timetable#onRunEnded} must be called when a started run ends.
+   * Starts a run, or returns false if the run cannot start. {@link Timetable#onRunEnded} must be
+   * called when a started run ends.
    */
   final Predicate<StartedRun> starter;
 
   /**
-   * Whether a tick is waiting for a call of {@code runJobIfLeader} to end. While the tick waits, new calls are refused, because they could starve the tick.
+   * Whether a tick is waiting for a call of {@code runJobIfLeader} to end. While the tick waits,
+   * new calls are refused, because they could starve the tick.
    */
   volatile boolean isTickWaiting;
 
   private final long addedNanos;
 
   /**
-   * When the latest run ended, which is when a fixed delay begins. Empty until a run has ended in the current leadership.
+   * When the latest run ended, which is when a fixed delay begins. Empty until a run has ended in
+   * the current leadership.
    */
   private OptionalLong endedNanos = OptionalLong.empty();
 
@@ -147,7 +150,10 @@ public final class JobState {
     return scheduleFailed;
   }
 
-  /** Records that the job's next tick has been computed. Returns true if the schedule function had thrown on the previous attempt. */
+  /**
+   * Records that the job's next tick has been computed. Returns true if the schedule function had
+   * thrown on the previous attempt.
+   */
   boolean onPlanned() {
     boolean recovered = scheduleFailed;
     scheduleFailed = false;
@@ -165,7 +171,8 @@ public final class JobState {
   }
 
   /**
-   * Returns the time until both the initial delay and the fixed delay have elapsed. The result is zero or less if both have already elapsed.
+   * Returns the time until both the initial delay and the fixed delay have elapsed. The result is
+   * zero or less if both have already elapsed.
    */
   long nanosUntilReady(Now now) {
     long untilNanos = schedule.initialDelay().toNanos() - (now.nanos() - addedNanos);
@@ -192,7 +199,9 @@ public final class JobState {
   }
 
   /**
-   * Returns the time of the job's next run, which is normally {@code next}. If the job's initial delay on this member has not elapsed yet, the result is no earlier than the end of the initial delay.
+   * Returns the time of the job's next run, which is normally {@code next}. If the job's initial
+   * delay on this member has not elapsed yet, the result is no earlier than the end of the initial
+   * delay.
    */
   Optional<Instant> afterInitialDelay(Optional<Instant> next, Now now) {
     Instant end = added(now).plus(schedule.initialDelay());

@@ -23,8 +23,8 @@ public record Now(long nanos, Instant wall) {
   }
 
   /**
-   * Returns the number of nanoseconds until {@code time}, which is negative if {@code time} is in the past. The
-   * result saturates instead of overflowing.
+   * Returns the number of nanoseconds until {@code time}, which is negative if {@code time} is in
+   * the past. The result saturates instead of overflowing.
    */
   long nanosUntil(Instant time) {
     return TimeUnit.NANOSECONDS.convert(Duration.between(wall, time));

@@ -15,12 +15,17 @@ import java.util.stream.Stream;
  * job <em>owns</em> the job's name exclusively. A name that does not belong to a scheduled job can
  * be shared by several calls of {@code runJobIfLeader}. Thread-safe.
  *
- * <p>A run that has ended still owns the job's name until the {@link Timetable} has processed the end of the run. Until then, the name can be acquired only by a call of {@code runJobIfLeader}. As a result, the timetable never starts a run before it has processed all earlier runs of the same job.
+ * <p>A run that has ended still owns the job's name until the {@link Timetable} has processed the
+ * end of the run. Until then, the name can be acquired only by a call of {@code runJobIfLeader}. As
+ * a result, the timetable never starts a run before it has processed all earlier runs of the same
+ * job.
  */
 public final class OpenNames {
 
   /**
-   * Describes how a job name is held. If {@code owner} is present, that run holds the name exclusively, and {@code calls} is 0. Otherwise the name is shared, and {@code calls} is the number of {@code runJobIfLeader} calls that share it.
+   * Describes how a job name is held. If {@code owner} is present, that run holds the name
+   * exclusively, and {@code calls} is 0. Otherwise the name is shared, and {@code calls} is the
+   * number of {@code runJobIfLeader} calls that share it.
    */
   private record Use(Optional<StartedRun> owner, int calls) {
     static Use by(StartedRun run) {
@@ -62,7 +67,9 @@ public final class OpenNames {
   }
 
   /**
-   * Lets a call of {@code runJobIfLeader} share a name that does not belong to a scheduled job. Returns false if a formerly scheduled job with that name is still running after its registration was closed.
+   * Lets a call of {@code runJobIfLeader} share a name that does not belong to a scheduled job.
+   * Returns false if a formerly scheduled job with that name is still running after its
+   * registration was closed.
    */
   public boolean tryShare(String name) {
     BinaryOperator<Use> join =

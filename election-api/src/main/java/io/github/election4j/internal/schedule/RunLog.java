@@ -15,8 +15,8 @@ public interface RunLog {
   void onStuck(StartedRun run, Duration taken);
 
   /**
-   * Reports that the job's schedule function has thrown an exception. The function is called
-   * again after {@code delay}.
+   * Reports that the job's schedule function has thrown an exception. The function is called again
+   * after {@code delay}.
    */
   void onScheduleFailed(String name, Throwable failure, Duration delay);
 

@@ -42,14 +42,17 @@ final class RunRecorder {
   private final Function<String, Optional<JobState>> jobs;
 
   /**
-   * The postponed record updates for runs that started in {@link #deferredTerm} while the leader was still reading the other members' records.
+   * The postponed record updates for runs that started in {@link #deferredTerm} while the leader
+   * was still reading the other members' records.
    */
   private final Map<String, List<Runnable>> deferred = new LinkedHashMap<>();
 
   private long deferredTerm;
 
   /**
-   * The term in which {@link #onRead} was last called. In each term, writes are postponed until {@code onRead} has been called, because an earlier write could overwrite the record of an unfinished run that has not been reported yet.
+   * The term in which {@link #onRead} was last called. In each term, writes are postponed until
+   * {@code onRead} has been called, because an earlier write could overwrite the record of an
+   * unfinished run that has not been reported yet.
    */
   private long readTerm = -1;
 
@@ -69,12 +72,15 @@ final class RunRecorder {
   }
 
   /**
-   * Reports the runs that earlier leaders did not finish. Given a job name, {@code runningHere} returns the job's run that is in progress in this process, if any.
+   * Reports the runs that earlier leaders did not finish. Given a job name, {@code runningHere}
+   * returns the job's run that is in progress in this process, if any.
    */
   void onRead(RecordLeader leader, Function<String, Optional<StartedRun>> runningHere, Now now) {
     readTerm = leader.term();
     for (JobRecord record : store.inOrder()) {
-      // A leader that reports an unfinished run also rewrites the job's record with the leader's own term. The run is therefore still unreported if the record and the run have the same term.
+      // A leader that reports an unfinished run also rewrites the job's record with the leader's
+      // own term. The run is therefore still unreported if the record and the run have the same
+      // term.
       Optional<Start> unreported =
           record
               .start()
@@ -150,7 +156,8 @@ final class RunRecorder {
         deferredTerm = run.term();
       }
       List<Runnable> writes = deferred.computeIfAbsent(job.name, name -> new ArrayList<>());
-      // Keep only the start and the end of the previous run, so that the list stays short no matter how long the leader takes to read the records.
+      // Keep only the start and the end of the previous run, so that the list stays short no matter
+      // how long the leader takes to read the records.
       writes.subList(0, Math.max(0, writes.size() - 2)).clear();
       writes.add(() -> onStarted(job, run));
       return;
@@ -168,7 +175,8 @@ final class RunRecorder {
   }
 
   /**
-   * Records the end of a run. {@code delay} is the job's fixed delay, or empty if the job has no fixed delay or is no longer scheduled.
+   * Records the end of a run. {@code delay} is the job's fixed delay, or empty if the job has no
+   * fixed delay or is no longer scheduled.
    */
   void onEnded(StartedRun run, Outcome outcome, Optional<Duration> delay, Now now) {
     if (deferred.containsKey(run.name()) && run.term() == deferredTerm) {
@@ -178,7 +186,8 @@ final class RunRecorder {
     Optional<JobRecord> record = store.find(run.name()).filter(known -> isRunning(known, run));
     if (record.isPresent()) {
       Plan plan = record.get().plan();
-      // A run started by runJobIfLeader has no tick, so its end must not clear the open tick, which may still have to be repeated.
+      // A run started by runJobIfLeader has no tick, so its end must not clear the open tick, which
+      // may still have to be repeated.
       boolean staysOpen = outcome == Outcome.INTERRUPTED || run.cause() == Cause.CALL;
       plan = staysOpen ? plan : plan.withOpen(Optional.empty(), 0);
       plan = delay.isEmpty() ? plan : plan.covering(now.wall(), delay.map(now.wall()::plus));

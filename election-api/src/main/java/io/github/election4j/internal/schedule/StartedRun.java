@@ -36,13 +36,18 @@ public final class StartedRun {
   }
 
   /**
-   * Moves the monotonic start time to {@code nanos}, to exclude the time spent waiting for the job's record to be replicated. The wall-clock start time is unchanged, because the record identifies the run by that time.
+   * Moves the monotonic start time to {@code nanos}, to exclude the time spent waiting for the
+   * job's record to be replicated. The wall-clock start time is unchanged, because the record
+   * identifies the run by that time.
    */
   void delayUntil(long nanos) {
     started = new Now(nanos, started.wall());
   }
 
-  /** Sets the function that returns the current stack trace of the run's thread. May be called from any thread. */
+  /**
+   * Sets the function that returns the current stack trace of the run's thread. May be called from
+   * any thread.
+   */
   public void attach(Supplier<List<StackTraceElement>> ofThread) {
     stack = ofThread;
   }
@@ -52,7 +57,8 @@ public final class StartedRun {
   }
 
   /**
-   * Marks this run as ended. Must be called after the task that reports the end to the {@link Timetable} has been queued. May be called from any thread.
+   * Marks this run as ended. Must be called after the task that reports the end to the {@link
+   * Timetable} has been queued. May be called from any thread.
    */
   public void markEnded() {
     ended = true;
@@ -72,7 +78,8 @@ public final class StartedRun {
   }
 
   /**
-   * Returns a sentence for the log, without a full stop, that states whether this run will be repeated if it does not finish.
+   * Returns a sentence for the log, without a full stop, that states whether this run will be
+   * repeated if it does not finish.
    */
   public String describeRepetition() {
     if (cause == Cause.DELAY) {

@@ -27,7 +27,8 @@ final class TickPlanner {
       "The run is not repeated; to have such runs repeated, give the job atLeastOnceWithin";
 
   /**
-   * The number of crashes after which a tick is no longer repeated. The job itself may be causing the crashes, so without this limit the job could crash one leader after another.
+   * The number of crashes after which a tick is no longer repeated. The job itself may be causing
+   * the crashes, so without this limit the job could crash one leader after another.
    */
   private static final int MAX_CRASHES = 3;
 
@@ -93,8 +94,8 @@ final class TickPlanner {
 
   /**
    * Returns the time up to which earlier leaders may have started ticks that are missing from the
-   * records. A recorded time that is far in the future is ignored, because it must come from a wrong clock and would
-   * cause ticks to be skipped at each failover.
+   * records. A recorded time that is far in the future is ignored, because it must come from a
+   * wrong clock and would cause ticks to be skipped at each failover.
    */
   private Instant doubtedUntil(Now now) {
     return store
@@ -131,7 +132,9 @@ final class TickPlanner {
   }
 
   /**
-   * Handles a due job that this leader has not scheduled, by removing the next tick from the job's record. From then on the job is treated as new. A later leader runs the tick only if that leader had already scheduled the job when the tick became due.
+   * Handles a due job that this leader has not scheduled, by removing the next tick from the job's
+   * record. From then on the job is treated as new. A later leader runs the tick only if that
+   * leader had already scheduled the job when the tick became due.
    */
   void lapse(JobRecord record, Instant tick, Now now) {
     Instant until = doubtedUntil(now);
@@ -155,7 +158,8 @@ final class TickPlanner {
 
   /**
    * Returns whether all leaders must skip this tick, because an earlier leader may already have
-   * started it. Such a tick must be passed to {@link #lapse} at once, because a leader that runs the library's preview 7 ignores the {@link JobRecord#DOUBT} record.
+   * started it. Such a tick must be passed to {@link #lapse} at once, because a leader that runs
+   * the library's preview 7 ignores the {@link JobRecord#DOUBT} record.
    */
   boolean isSkipped(JobRecord record, Instant tick, Now now) {
     return !tick.isAfter(doubtedUntil(now)) && !record.mayRepeat();
@@ -197,7 +201,10 @@ final class TickPlanner {
   }
 
   /**
-   * Returns the time up to which ticks are treated as done. The result is normally {@code assumed}, the time up to which ticks have presumably run although no record confirms them. With {@code atLeastOnceWithin}, the result is no later than the start of the repeat window, so that a tick in the window can still run.
+   * Returns the time up to which ticks are treated as done. The result is normally {@code assumed},
+   * the time up to which ticks have presumably run although no record confirms them. With {@code
+   * atLeastOnceWithin}, the result is no later than the start of the repeat window, so that a tick
+   * in the window can still run.
    */
   private static Instant unlessRepeatable(JobState job, Instant assumed, Now now) {
     return job.schedule
@@ -208,7 +215,10 @@ final class TickPlanner {
   }
 
   /**
-   * Schedules the unfinished tick, {@code plan.open()}, to run again if {@code atLeastOnceWithin} requires a repeat. Normally returns {@code plan} unchanged. If the tick is abandoned instead, returns a copy of {@code plan} with no open tick. {@code isUnchanged} is true if the job's current schedule matches the schedule stored in the job's record.
+   * Schedules the unfinished tick, {@code plan.open()}, to run again if {@code atLeastOnceWithin}
+   * requires a repeat. Normally returns {@code plan} unchanged. If the tick is abandoned instead,
+   * returns a copy of {@code plan} with no open tick. {@code isUnchanged} is true if the job's
+   * current schedule matches the schedule stored in the job's record.
    */
   private Plan repeatIfDue(JobState job, Plan plan, boolean isUnchanged, Now now) {
     if (plan.open().isEmpty()
@@ -218,7 +228,9 @@ final class TickPlanner {
     }
     Instant tick = plan.open().get();
     Optional<String> refusal = whyNotRepeated(plan, job.schedule.repeatWindow().get(), now);
-    // If the schedule has changed, check that it still contains the tick. The check is skipped for an unchanged schedule, because it would always fail for a schedule function that simply adds a duration to its argument.
+    // If the schedule has changed, check that it still contains the tick. The check is skipped for
+    // an unchanged schedule, because it would always fail for a schedule function that simply adds
+    // a duration to its argument.
     if (refusal.isEmpty()
         && !isUnchanged
         && !job.schedule.next(tick.minusNanos(1)).equals(Optional.of(tick))) {
@@ -253,7 +265,9 @@ final class TickPlanner {
   }
 
   /**
-   * Returns a sentence for the log, without a full stop, that states whether the unfinished run in {@code record} will be repeated. {@code job} is empty if this leader has not registered the job.
+   * Returns a sentence for the log, without a full stop, that states whether the unfinished run in
+   * {@code record} will be repeated. {@code job} is empty if this leader has not registered the
+   * job.
    */
   static String describeRepetition(JobRecord record, Optional<JobState> job, Now now) {
     Optional<Duration> window = job.flatMap(own -> own.schedule.repeatWindow());

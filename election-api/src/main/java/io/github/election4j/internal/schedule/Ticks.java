@@ -29,7 +29,10 @@ final class Ticks {
 
   private static final int MAX_SPANS = 64;
 
-  /** The ticks from {@code first} to {@code last} are done. {@code ranAt} is the time at which the tick {@code last} ran. */
+  /**
+   * The ticks from {@code first} to {@code last} are done. {@code ranAt} is the time at which the
+   * tick {@code last} ran.
+   */
   private record Span(Instant first, Instant last, Now ranAt) {
 
     boolean contains(Instant tick) {
@@ -52,7 +55,9 @@ final class Ticks {
 
   private Optional<Instant> next = Optional.empty();
 
-  /** Whether the tick {@link #next} must run even if a later tick becomes due before the run starts. */
+  /**
+   * Whether the tick {@link #next} must run even if a later tick becomes due before the run starts.
+   */
   private boolean pinned;
 
   Ticks(Schedule schedule) {
@@ -91,7 +96,8 @@ final class Ticks {
   }
 
   /**
-   * If any ticks are due at {@code wall}, selects the latest of them as the next tick. The selected tick runs even if a later tick becomes due before the run starts.
+   * If any ticks are due at {@code wall}, selects the latest of them as the next tick. The selected
+   * tick runs even if a later tick becomes due before the run starts.
    */
   void pinLatest(Instant wall) {
     if (next.filter(tick -> !tick.isAfter(wall)).isPresent()) {
@@ -128,7 +134,8 @@ final class Ticks {
 
   /**
    * Finds a tick shortly before {@code wall}, by searching backwards in doubling steps. A forward
-   * search from {@code first} could evaluate the schedule millions of times if the clock has been set ahead by a year.
+   * search from {@code first} could evaluate the schedule millions of times if the clock has been
+   * set ahead by a year.
    */
   private Instant recentTick(Instant first, Instant wall) {
     for (long millis = 1; wall.minusMillis(millis).isAfter(first); millis *= 2) {

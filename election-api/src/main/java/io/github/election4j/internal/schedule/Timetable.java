@@ -35,16 +35,20 @@ import java.util.Set;
  * record, and the run starts once a majority of the voters has stored that record. A job with a
  * fixed delay needs neither a plan nor a claim.
  *
- * <p>The methods evaluate schedules, which may run application code, so they must not be called on a
- * thread that is needed to renew a lease.
+ * <p>The methods evaluate schedules, which may run application code, so they must not be called on
+ * a thread that is needed to renew a lease.
  */
 public final class Timetable {
 
-  /** The longest time between two calls of {@link #poll} on a leader, so that a jump of the wall clock is detected. */
+  /**
+   * The longest time between two calls of {@link #poll} on a leader, so that a jump of the wall
+   * clock is detected.
+   */
   private static final long MAX_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * A read or a write of the job records is considered stalled after this time without progress. By then, a temporary problem would already have caused a timeout or the loss of the lease.
+   * A read or a write of the job records is considered stalled after this time without progress. By
+   * then, a temporary problem would already have caused a timeout or the loss of the lease.
    */
   private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -132,7 +136,10 @@ public final class Timetable {
     openNames.owners().filter(run -> run.term() == term).forEach(begun::track);
   }
 
-  /** Begins a hand-over. Any runs that are still in progress at {@code interruptNanos} will be interrupted. */
+  /**
+   * Begins a hand-over. Any runs that are still in progress at {@code interruptNanos} will be
+   * interrupted.
+   */
   public void beginHandOver(long nowNanos, long interruptNanos) {
     tenure.ifPresent(
         own -> {
@@ -146,7 +153,10 @@ public final class Timetable {
     tenure.flatMap(own -> own.handOver).ifPresent(HandOverStarts::onOtherWorkEnded);
   }
 
-  /** Stops scheduling jobs for the current leadership, if any. No run starts until the next call of {@link #lead}. */
+  /**
+   * Stops scheduling jobs for the current leadership, if any. No run starts until the next call of
+   * {@link #lead}.
+   */
   public void stop(Now now) {
     tenure.ifPresent(own -> own.end(now));
     tenure = Optional.empty();
@@ -176,7 +186,8 @@ public final class Timetable {
   }
 
   /**
-   * Reports that a call of {@code runJobIfLeader} had acquired the job's name, but was not allowed to start.
+   * Reports that a call of {@code runJobIfLeader} had acquired the job's name, but was not allowed
+   * to start.
    */
   public void onCallRefused(StartedRun run, Now now) {
     openNames.release(run);
@@ -194,7 +205,8 @@ public final class Timetable {
   }
 
   /**
-   * Starts the runs that are due, and returns the nanoseconds until this method must be called again.
+   * Starts the runs that are due, and returns the nanoseconds until this method must be called
+   * again.
    */
   public long poll(Now now) {
     if (tenure.isPresent()) {
@@ -210,9 +222,7 @@ public final class Timetable {
     private final long gainedNanos;
     private final DueQueue<JobState> queue = new DueQueue<>();
 
-    /**
-     * The claimed ticks that a majority has not confirmed yet, oldest claim first.
-     */
+    /** The claimed ticks that a majority has not confirmed yet, oldest claim first. */
     private final SequencedMap<JobState, Claim> claims = new LinkedHashMap<>();
 
     /** The runs that have started in this leadership and have not ended, oldest first. */
@@ -222,7 +232,8 @@ public final class Timetable {
     private final DueQueue<StartedRun> watched = new DueQueue<>();
 
     /**
-     * The names of the jobs that appear in the records but that this leader had not scheduled when the records were read. The queue is ordered by each job's next tick.
+     * The names of the jobs that appear in the records but that this leader had not scheduled when
+     * the records were read. The queue is ordered by each job's next tick.
      */
     private final DueQueue<String> lacking = new DueQueue<>();
 
@@ -232,7 +243,8 @@ public final class Timetable {
     private Optional<HandOverStarts> handOver = Optional.empty();
 
     /**
-     * The latest result of {@link Replication#progress}. {@link #progressNanos} is the time at which the result last changed.
+     * The latest result of {@link Replication#progress}. {@link #progressNanos} is the time at
+     * which the result last changed.
      */
     private OptionalLong progress = OptionalLong.empty();
 
@@ -321,7 +333,8 @@ public final class Timetable {
       for (JobState job : jobs.values()) {
         plan(job, now);
         if (job.nanosUntilReady(now) <= 0 && openNames.ownerOf(job.name).isEmpty()) {
-          // A tick that became due while the records were being read belongs to this leadership, and must not replace a tick that was missed earlier.
+          // A tick that became due while the records were being read belongs to this leadership,
+          // and must not replace a tick that was missed earlier.
           callSchedule(
               job,
               now,
@@ -362,7 +375,8 @@ public final class Timetable {
     }
 
     /**
-     * Adds a job to the queue with its next due time. The job is queued even while a call of {@code runJobIfLeader} is running the job, because a tick can become due during the call.
+     * Adds a job to the queue with its next due time. The job is queued even while a call of {@code
+     * runJobIfLeader} is running the job, because a tick can become due during the call.
      */
     private void enqueue(JobState job, Now now) {
       if (openNames.ownerOf(job.name).filter(run -> run.cause() != Cause.CALL).isPresent()) {
@@ -438,7 +452,8 @@ public final class Timetable {
     }
 
     private void startClaimed(JobState job, Claim claim, Now now) {
-      // A hand-over may have begun since the claim. If any voter does not keep job records, start the run anyway, because that voter would skip the tick if it became the next leader.
+      // A hand-over may have begun since the claim. If any voter does not keep job records, start
+      // the run anyway, because that voter would skip the tick if it became the next leader.
       long untilNanos = hasLegacyVoter ? 0 : nanosUntilAllowed(job, now);
       claim.run().delayUntil(now.nanos());
       if (untilNanos <= 0 && tryStart(claim.run(), now)) {
@@ -502,15 +517,19 @@ public final class Timetable {
         enqueue(job, now);
       }
       if (interrupted && run.mayRepeat() && run.term() == term && job.equals(run.job)) {
-        // Delay the repetition. A run whose thread cannot be started ends at once, so an immediate repetition would cause a busy loop.
+        // Delay the repetition. A run whose thread cannot be started ends at once, so an immediate
+        // repetition would cause a busy loop.
         retryAfter(job, REPEAT_RETRY_NANOS, now);
       }
     }
 
     /**
-     * Flushes the records once the hand-over has interrupted the remaining runs, because no run starts after that time. Returns the nanoseconds until this method must be called again.
+     * Flushes the records once the hand-over has interrupted the remaining runs, because no run
+     * starts after that time. Returns the nanoseconds until this method must be called again.
      *
-     * <p>If a run outlasts the grace period, this leader never releases its lease. Without this flush, the next leader of a small cluster would be unable to determine, after this member has left, which ticks have started.
+     * <p>If a run outlasts the grace period, this leader never releases its lease. Without this
+     * flush, the next leader of a small cluster would be unable to determine, after this member has
+     * left, which ticks have started.
      */
     private long flushIfPastInterrupts(HandOverStarts ending, RecordLeader leader, Now now) {
       long untilNanos = ending.interruptNanos - now.nanos();
@@ -531,7 +550,8 @@ public final class Timetable {
     }
 
     /**
-     * Lets the hand-over complete once the records are flushed. Returns the nanoseconds until this method must be called again.
+     * Lets the hand-over complete once the records are flushed. Returns the nanoseconds until this
+     * method must be called again.
      */
     private long releaseIfComplete(HandOverStarts ending, RecordLeader leader, Now now) {
       if (hasLegacyVoter) {
@@ -588,8 +608,8 @@ public final class Timetable {
     }
 
     /**
-     * Runs {@code call}, which invokes the job's schedule function. If the function throws, the other
-     * jobs continue, and this job is tried again after a delay.
+     * Runs {@code call}, which invokes the job's schedule function. If the function throws, the
+     * other jobs continue, and this job is tried again after a delay.
      */
     private void callSchedule(JobState job, Now now, Runnable call) {
       try {

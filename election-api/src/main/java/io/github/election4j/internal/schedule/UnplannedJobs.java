@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Logs a warning on a follower, once for each job that is overdue because the leader has not scheduled the job.
+ * Logs a warning on a follower, once for each job that is overdue because the leader has not
+ * scheduled the job.
  */
 final class UnplannedJobs {
 
@@ -25,7 +26,10 @@ final class UnplannedJobs {
   private final RecordStore store;
   private final RunLog log;
 
-  /** For each job whose next tick the leader has not planned, the number of consecutive scans in which the job was overdue. */
+  /**
+   * For each job whose next tick the leader has not planned, the number of consecutive scans in
+   * which the job was overdue.
+   */
   private Map<JobState, Integer> overdue = Map.of();
 
   private OptionalLong scannedNanos = OptionalLong.empty();

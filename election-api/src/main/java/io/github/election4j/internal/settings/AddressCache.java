@@ -12,22 +12,25 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Computes how old an entry in the JVM's DNS cache can be, based on the properties that configure the cache. The
- * JDK reads these properties only once, at its first lookup, and has no API that returns the values
- * in effect.
+ * Computes how old an entry in the JVM's DNS cache can be, based on the properties that configure
+ * the cache. The JDK reads these properties only once, at its first lookup, and has no API that
+ * returns the values in effect.
  */
 public final class AddressCache {
 
   /**
-   * The typical DNS propagation delay outside the JVM: 30 s in the CoreDNS cache, plus the time
-   * to publish a pod's address.
+   * The typical DNS propagation delay outside the JVM: 30 s in the CoreDNS cache, plus the time to
+   * publish a pod's address.
    */
   public static final Duration NAME_SERVICE_LAG = Duration.ofSeconds(40);
 
   /** The JDK's default for {@code networkaddress.cache.ttl}. */
   public static final int DEFAULT_SECONDS = 30;
 
-  /** A cache time in seconds, as set by a security property and by the equivalent system property. The security property takes precedence. */
+  /**
+   * A cache time in seconds, as set by a security property and by the equivalent system property.
+   * The security property takes precedence.
+   */
   private record Seconds(Optional<Integer> security, Optional<Integer> system) {
 
     Optional<Integer> first() {

@@ -22,7 +22,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Resolves host names in the background, so that a hanging name service does not block callers for
- * long. At most one lookup per name runs at a time, and all {@code Election} instances in the process share the result. Thread-safe.
+ * long. At most one lookup per name runs at a time, and all {@code Election} instances in the
+ * process share the result. Thread-safe.
  */
 public final class HostLookups {
 
@@ -91,7 +92,9 @@ public final class HostLookups {
   }
 
   /**
-   * Returns the addresses from the latest completed lookup of {@code name}, or an empty list if that lookup failed. If a lookup is in progress, this method first waits until the lookup completes or has been running for {@code patience}.
+   * Returns the addresses from the latest completed lookup of {@code name}, or an empty list if
+   * that lookup failed. If a lookup is in progress, this method first waits until the lookup
+   * completes or has been running for {@code patience}.
    */
   List<InetAddress> latest(String name, Duration patience) {
     Lookup lookup = lookups.get(name);

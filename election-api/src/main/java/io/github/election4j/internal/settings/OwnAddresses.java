@@ -18,14 +18,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Determines which addresses in the replica list this process may bind, and the order in which they are tried. Thread-safe.
+ * Determines which addresses in the replica list this process may bind, and the order in which they
+ * are tried. Thread-safe.
  */
 public final class OwnAddresses {
 
   /**
-   * The addresses that this process has bound, each with the sequence number of its latest use.
-   * Any other {@code Election} in this process tries the most recently used address first and shares that address, so that
-   * the process does not occupy an address that another process needs.
+   * The addresses that this process has bound, each with the sequence number of its latest use. Any
+   * other {@code Election} in this process tries the most recently used address first and shares
+   * that address, so that the process does not occupy an address that another process needs.
    */
   private static final Map<String, Long> BOUND = new ConcurrentHashMap<>();
 
@@ -54,7 +55,10 @@ public final class OwnAddresses {
   }
 
   /**
-   * Returns the listed addresses to which a replica may switch. Blocks while host names are resolved. A replica never switches from a non-loopback address to a loopback address. Loopback addresses exist on every machine, so every replica could otherwise switch to the same address and become a leader.
+   * Returns the listed addresses to which a replica may switch. Blocks while host names are
+   * resolved. A replica never switches from a non-loopback address to a loopback address. Loopback
+   * addresses exist on every machine, so every replica could otherwise switch to the same address
+   * and become a leader.
    */
   public static List<Member> alternatives(Member self, List<Member> listed) {
     boolean onLoopback = ReplicaListRules.isLoopback(self.address());
@@ -90,7 +94,10 @@ public final class OwnAddresses {
         > 1;
   }
 
-  /** Returns whether a {@code HOST:PORT} address belongs to this machine. Blocks while a host name is resolved. */
+  /**
+   * Returns whether a {@code HOST:PORT} address belongs to this machine. Blocks while a host name
+   * is resolved.
+   */
   public static boolean isLocal(String address) {
     return HostPort.split(address).filter(OwnAddresses::isLocal).isPresent();
   }

@@ -12,9 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Derives a replica's id from the replica's address, and converts ids back to addresses for display. An
- * id cannot contain brackets, so the id of {@code [fd09::11]:7400} is {@code fd09::11-:7400-}
- * followed by a hash. Protocol messages and JSON output contain the id, not the address.
+ * Derives a replica's id from the replica's address, and converts ids back to addresses for
+ * display. An id cannot contain brackets, so the id of {@code [fd09::11]:7400} is {@code
+ * fd09::11-:7400-} followed by a hash. Protocol messages and JSON output contain the id, not the
+ * address.
  */
 public final class ReplicaIds {
 
@@ -24,7 +25,8 @@ public final class ReplicaIds {
   private ReplicaIds() {}
 
   /**
-   * Returns the id of the replica at an address. The algorithm must not change, because replicas that run different releases have to derive the same id.
+   * Returns the id of the replica at an address. The algorithm must not change, because replicas
+   * that run different releases have to derive the same id.
    */
   public static String idOf(String address) {
     String id = address.toLowerCase(Locale.ROOT);
@@ -45,7 +47,8 @@ public final class ReplicaIds {
   }
 
   /**
-   * Restores the address from an id. {@link #idOf} removes leading colons, so this method tries the address with and without a leading {@code ::}, and returns the variant whose hash matches.
+   * Restores the address from an id. {@link #idOf} removes leading colons, so this method tries the
+   * address with and without a leading {@code ::}, and returns the variant whose hash matches.
    */
   private static String addressOf(MatchResult id) {
     return Stream.of("", "::")

@@ -42,8 +42,9 @@ public final class ReplicaListRules {
 
     /**
      * Returns whether two entries are spellings of the same address. Unrelated host names do not
-     * match even if they resolve to the same IP address. Two names can temporarily resolve to the same address when one
-     * machine has taken over the address of another machine and a cache is stale.
+     * match even if they resolve to the same IP address. Two names can temporarily resolve to the
+     * same address when one machine has taken over the address of another machine and a cache is
+     * stale.
      */
     boolean isSpellingOf(Resolved other) {
       if (entry.portNumber() != other.entry.portNumber()) {
@@ -57,7 +58,10 @@ public final class ReplicaListRules {
 
   private final boolean isDnsName;
 
-  /** The entries of the form {@code HOST:PORT}. Entries in other formats, which some transports use, are omitted. */
+  /**
+   * The entries of the form {@code HOST:PORT}. Entries in other formats, which some transports use,
+   * are omitted.
+   */
   private final List<HostPort> entries;
 
   private final HostLookups lookups;
@@ -72,7 +76,8 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Creates a validator for a replica list. If the list comes from a {@code Supplier} or from Kubernetes pods, {@code entries} is empty, and validation always succeeds.
+   * Creates a validator for a replica list. If the list comes from a {@code Supplier} or from
+   * Kubernetes pods, {@code entries} is empty, and validation always succeeds.
    */
   public static ReplicaListRules of(List<String> entries, boolean isDnsName) {
     return new ReplicaListRules(entries, isDnsName, HostLookups.SYSTEM, HostLookups::hostName);
@@ -94,7 +99,9 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Returns the entry with the given host, ignoring differences in spelling, and with the given port if {@code port} is present. Returns empty unless exactly one entry matches. Does not perform a name lookup.
+   * Returns the entry with the given host, ignoring differences in spelling, and with the given
+   * port if {@code port} is present. Returns empty unless exactly one entry matches. Does not
+   * perform a name lookup.
    */
   public Optional<String> onlyEntryAt(String host, Optional<String> port) {
     List<HostPort> found =
@@ -118,7 +125,8 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Returns the error in the list, with advice on how to fix it; empty if the list is valid. Waits at most {@link #PATIENCE} for name lookups.
+   * Returns the error in the list, with advice on how to fix it; empty if the list is valid. Waits
+   * at most {@link #PATIENCE} for name lookups.
    *
    * @param onLoopback whether the user intentionally runs the replicas on loopback addresses
    */
@@ -134,9 +142,9 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Revalidates a list in which {@link #fault} found no error. {@code listed} is the result of
-   * the latest lookup of the list. This method does not block, so if a name in a fixed list
-   * resolves to new addresses, the change is not detected until a later call.
+   * Revalidates a list in which {@link #fault} found no error. {@code listed} is the result of the
+   * latest lookup of the list. This method does not block, so if a name in a fixed list resolves to
+   * new addresses, the change is not detected until a later call.
    */
   public Optional<String> laterFault(List<Member> listed, boolean onLoopback) {
     if (!isDnsName) {
@@ -215,8 +223,9 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Returns the addresses of the preferred family (IPv4 or IPv6), or all addresses if none belongs to that family. Without this filter, a process with both an IPv4 and an IPv6 address would be listed as two
-   * replicas, but would respond as only one of them.
+   * Returns the addresses of the preferred family (IPv4 or IPv6), or all addresses if none belongs
+   * to that family. Without this filter, a process with both an IPv4 and an IPv6 address would be
+   * listed as two replicas, but would respond as only one of them.
    */
   public static List<InetAddress> ofOneFamily(
       List<InetAddress> all, Class<? extends InetAddress> preferred) {

@@ -17,21 +17,28 @@ import java.util.function.Function;
 public final class Setting {
 
   /**
-   * The kind of a setting, which determines what code reads the setting and which subcommands accept it.
+   * The kind of a setting, which determines what code reads the setting and which subcommands
+   * accept it.
    */
   public enum Kind {
     /**
-     * A setting that identifies the member. These settings depend on each other, so they are parsed together and have no individual parsers.
+     * A setting that identifies the member. These settings depend on each other, so they are parsed
+     * together and have no individual parsers.
      */
     IDENTITY,
     /** Read by the transport. */
     TRANSPORT,
-    /** A TLS setting. The transport reads it, and every subcommand that connects to a member accepts it as an option. */
+    /**
+     * A TLS setting. The transport reads it, and every subcommand that connects to a member accepts
+     * it as an option.
+     */
     TLS,
     /** Must be the same for all members of a cluster. */
     TIMING,
     BEHAVIOUR,
-    /** Not available as a command-line option, because the command-line tool sets the value itself. */
+    /**
+     * Not available as a command-line option, because the command-line tool sets the value itself.
+     */
     LIBRARY
   }
 
@@ -68,7 +75,8 @@ public final class Setting {
   }
 
   /**
-   * Sets the function that reads the current value from a builder. The default value is obtained by applying this function to a new builder, so the table does not have to repeat the default.
+   * Sets the function that reads the current value from a builder. The default value is obtained by
+   * applying this function to a new builder, so the table does not have to repeat the default.
    */
   Setting shows(Function<ElectionBuilder, String> value) {
     inForce = Optional.of(value);
@@ -90,7 +98,9 @@ public final class Setting {
     return this;
   }
 
-  /** Marks the value as a comma-separated list. The setting's command-line option can be repeated. */
+  /**
+   * Marks the value as a comma-separated list. The setting's command-line option can be repeated.
+   */
   Setting list() {
     list = true;
     return this;
@@ -103,7 +113,8 @@ public final class Setting {
   }
 
   /**
-   * Returns this setting's parser; empty if the setting has none. The parser converts a string into an action that sets the parsed value on a builder.
+   * Returns this setting's parser; empty if the setting has none. The parser converts a string into
+   * an action that sets the parsed value on a builder.
    */
   public Optional<Function<String, Consumer<ElectionBuilder>>> reader() {
     return reader;
@@ -143,7 +154,10 @@ public final class Setting {
     return variable;
   }
 
-  /** Returns the value of this setting in a builder; empty if the value cannot be read from a builder. */
+  /**
+   * Returns the value of this setting in a builder; empty if the value cannot be read from a
+   * builder.
+   */
   public Optional<String> valueIn(ElectionBuilder builder) {
     return inForce.map(value -> value.apply(builder));
   }

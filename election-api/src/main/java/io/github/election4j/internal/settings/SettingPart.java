@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /**
  * The parts of a setting that a configuration error can refer to, such as the address of one
  * member. Each constant stores the key of the whole setting. The <em>subject</em> of an error is
- * the string in {@code Fault.setting()}. The subject identifies either a {@code SettingPart} or a setting in
- * {@link Settings}. {@code Fault} is released API and cannot be changed to hold an enum
+ * the string in {@code Fault.setting()}. The subject identifies either a {@code SettingPart} or a
+ * setting in {@link Settings}. {@code Fault} is released API and cannot be changed to hold an enum
  * constant, so validation code gets the subject from {@link #subject()}, and {@link #named} maps
  * the subject back to the constant.
  */
@@ -26,7 +26,10 @@ public enum SettingPart {
   private final String key;
   private final String subject;
 
-  /** The format string for {@link #describe}. Its arguments are the error's subject and the setting's name as the user knows it, such as {@code --member}. */
+  /**
+   * The format string for {@link #describe}. Its arguments are the error's subject and the
+   * setting's name as the user knows it, such as {@code --member}.
+   */
   private final String phrase;
 
   SettingPart(String key, String subject, String phrase) {
@@ -36,7 +39,8 @@ public enum SettingPart {
   }
 
   /**
-   * Returns the part that an error's subject refers to. Also accepts a subject to which {@link #describe} has added the setting's key.
+   * Returns the part that an error's subject refers to. Also accepts a subject to which {@link
+   * #describe} has added the setting's key.
    */
   public static Optional<SettingPart> named(String subject) {
     return Stream.of(values())

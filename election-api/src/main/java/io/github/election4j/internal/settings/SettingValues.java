@@ -22,13 +22,14 @@ import java.util.stream.Stream;
 /**
  * Parses and formats the values of individual {@link Settings}. For an invalid value, a parser
  * throws an {@link IllegalArgumentException} whose message describes the expected form. Keywords
- * are accepted in any of their {@link Spellings}. The SPI's {@code PropertyValues} exposes and documents the general-purpose parsers.
+ * are accepted in any of their {@link Spellings}. The SPI's {@code PropertyValues} exposes and
+ * documents the general-purpose parsers.
  */
 public final class SettingValues {
 
   /**
-   * Matches a duration, and accepts only ASCII digits. Java's number parsers also accept the digits of
-   * other scripts, which look like ASCII digits in a log.
+   * Matches a duration, and accepts only ASCII digits. Java's number parsers also accept the digits
+   * of other scripts, which look like ASCII digits in a log.
    */
   private static final Pattern DURATION =
       Pattern.compile("([0-9]{1,12}(?:\\.[0-9]{1,9})?) ?((?i:us|ms|s|m|h))");
@@ -38,7 +39,9 @@ public final class SettingValues {
 
   private SettingValues() {}
 
-  /** Parses a boolean flag. An empty string means true, because a command-line flag has no value. */
+  /**
+   * Parses a boolean flag. An empty string means true, because a command-line flag has no value.
+   */
   public static boolean flag(String text) {
     return oneOf(
         text.isEmpty() ? "true" : text, Map.of("true", true, "false", false), "true or false");
@@ -178,7 +181,8 @@ public final class SettingValues {
     if (duration.toSeconds() > 0 && duration.toNanosPart() == 0) {
       return duration.toSeconds() + "s";
     }
-    // Avoid BigDecimal, which takes 13 ms to load: a new leader calls this method to print its lease.
+    // Avoid BigDecimal, which takes 13 ms to load: a new leader calls this method to print its
+    // lease.
     long micros = duration.toNanos() / 1_000;
     String fraction = "%03d".formatted(micros % 1_000).replaceFirst("0+$", "");
     return micros / 1_000 + (fraction.isEmpty() ? "" : "." + fraction) + "ms";

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The table of all settings that can be given as strings. The property keys, the command-line options, the output of {@code --help} and {@code --check}, and the test that checks {@code settings.md} are all derived from this table, in row order.
+ * The table of all settings that can be given as strings. The property keys, the command-line
+ * options, the output of {@code --help} and {@code --check}, and the test that checks {@code
+ * settings.md} are all derived from this table, in row order.
  */
 public final class Settings {
 
@@ -251,14 +253,16 @@ public final class Settings {
   }
 
   /**
-   * Returns whether the value of a key is a {@link WrittenList}. Returns true for {@code replicas} as well, although that command-line option cannot be repeated.
+   * Returns whether the value of a key is a {@link WrittenList}. Returns true for {@code replicas}
+   * as well, although that command-line option cannot be repeated.
    */
   public static boolean hasList(String key) {
     return key.equals("replicas") || named(key).filter(Setting::isList).isPresent();
   }
 
   /**
-   * Splits the value of a key into its entries. A value that is not a {@link WrittenList}, such as a list of groups or a transport-specific value, is split only at commas.
+   * Splits the value of a key into its entries. A value that is not a {@link WrittenList}, such as
+   * a list of groups or a transport-specific value, is split only at commas.
    */
   public static List<String> valuesOf(String key, String text) {
     return hasList(key) ? WrittenList.entries(text) : WrittenList.splitAtCommas(text);

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Handles the different spellings of a multi-word name: {@code task-grace}, {@code taskGrace}, {@code
- * task.grace}, {@code TASK_GRACE} and so on.
+ * Handles the different spellings of a multi-word name: {@code task-grace}, {@code taskGrace},
+ * {@code task.grace}, {@code TASK_GRACE} and so on.
  */
 public final class Spellings {
 
@@ -90,7 +90,10 @@ public final class Spellings {
     return word.isEmpty() ? word : Character.toUpperCase(word.charAt(0)) + word.substring(1);
   }
 
-  /** Returns the known name that is closest to {@code name} by edit distance. Returns empty if no known name is within {@link #MAX_TYPOS} edits. */
+  /**
+   * Returns the known name that is closest to {@code name} by edit distance. Returns empty if no
+   * known name is within {@link #MAX_TYPOS} edits.
+   */
   static Optional<String> nearest(String name, Collection<String> known) {
     Optional<String> key = Optional.empty();
     String written = normalize(name);

@@ -10,8 +10,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Parses lists of replicas, members and certificate pins, as given to the builder, in properties or on the command line. Commas or white space separate the entries, and the list may end with a comma. Quotes or
- * brackets may enclose the list, and quotes may enclose each entry. An unpaired quote or bracket is kept, which makes the entry that contains it invalid, because the rest of such a list was probably lost.
+ * Parses lists of replicas, members and certificate pins, as given to the builder, in properties or
+ * on the command line. Commas or white space separate the entries, and the list may end with a
+ * comma. Quotes or brackets may enclose the list, and quotes may enclose each entry. An unpaired
+ * quote or bracket is kept, which makes the entry that contains it invalid, because the rest of
+ * such a list was probably lost.
  */
 public final class WrittenList {
 
@@ -39,22 +42,27 @@ public final class WrittenList {
   }
 
   /**
-   * Splits a list into its entries, and always returns at least one entry. Each entry is kept exactly as written, because a replica's id in protocol messages is derived from the written form.
+   * Splits a list into its entries, and always returns at least one entry. Each entry is kept
+   * exactly as written, because a replica's id in protocol messages is derived from the written
+   * form.
    */
   public static List<String> entries(String text) {
     return splitAtCommas(unwrap(text)).stream().flatMap(WrittenList::splitAtBlanks).toList();
   }
 
   /**
-   * Returns whether the list consists of a single entry followed by a comma. Such a list is probably truncated: the other
-   * entries are usually on the following lines, or in a variable that is not set.
+   * Returns whether the list consists of a single entry followed by a comma. Such a list is
+   * probably truncated: the other entries are usually on the following lines, or in a variable that
+   * is not set.
    */
   public static boolean isCut(String text) {
     return unwrap(text).endsWith(",") && entries(text).size() == 1;
   }
 
   /**
-   * Checks an entry for an unpaired quote, or for a semicolon that is used as a separator. If either is found, returns a description of the expected syntax for an error message. Otherwise returns empty.
+   * Checks an entry for an unpaired quote, or for a semicolon that is used as a separator. If
+   * either is found, returns a description of the expected syntax for an error message. Otherwise
+   * returns empty.
    */
   public static Optional<String> punctuationRule(String entry) {
     if (SEMICOLON_AFTER_PORT.matcher(entry).find()) {

@@ -10,21 +10,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Validates values that users write in the command-line tool's options file or in properties. The rules do
- * not apply to the command line, where the shell has already removed comments and expanded
+ * Validates values that users write in the command-line tool's options file or in properties. The
+ * rules do not apply to the command line, where the shell has already removed comments and expanded
  * variables. If a value is invalid, the validation method returns the last part of the error
  * message.
  */
 public final class WrittenText {
 
   /**
-   * Matches the comment markers of common file formats, so that a comment is not mistaken for part of a value.
+   * Matches the comment markers of common file formats, so that a comment is not mistaken for part
+   * of a value.
    */
   private static final Pattern COMMENT =
       Pattern.compile("(?:^|(?<=[\\s\\p{Z}]))[#;]|(?<=[\\s\\p{Z}])(?:!|//|/\\*|--|(?i:rem)\\s)");
 
   /**
-   * Matches the placeholders of shells, systemd, Windows and template engines, unless the placeholder follows a letter or digit. Percent-encoding does not count as a placeholder.
+   * Matches the placeholders of shells, systemd, Windows and template engines, unless the
+   * placeholder follows a letter or digit. Percent-encoding does not count as a placeholder.
    */
   private static final Pattern PLACEHOLDER =
       Pattern.compile(
@@ -75,7 +77,8 @@ public final class WrittenText {
   }
 
   /**
-   * Returns an error if a path does not exist and contains either an unexpanded placeholder or another operating system's file separators.
+   * Returns an error if a path does not exist and contains either an unexpanded placeholder or
+   * another operating system's file separators.
    */
   public static Optional<String> pathRule(String path) {
     if (exists(path)) {
@@ -92,14 +95,17 @@ public final class WrittenText {
 
   /**
    * Returns whether the value of a key may be a secret, because a user might enter the secret
-   * itself instead of the path to the file that contains the secret. Error messages must not include such a value.
+   * itself instead of the path to the file that contains the secret. Error messages must not
+   * include such a value.
    */
   public static boolean mayBeSecret(String key) {
     return key.equals("tls-password") || key.equals("tls-key") || key.equals("tls-cert");
   }
 
   /**
-   * Returns whether a path exists exactly as written. An existing path is accepted even if it looks like a mistake, because the path may refer to a state directory that already stores a member's vote.
+   * Returns whether a path exists exactly as written. An existing path is accepted even if it looks
+   * like a mistake, because the path may refer to a state directory that already stores a member's
+   * vote.
    */
   public static boolean exists(String path) {
     return new File(path).exists();

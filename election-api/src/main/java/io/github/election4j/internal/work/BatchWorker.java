@@ -16,17 +16,23 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs tasks in submission order, and runs {@code afterBatch} after each batch of
- * tasks. The tasks may block. The worker borrows a thread from the {@link WorkHost} while there is work to do, and returns the thread when idle.
+ * Runs tasks in submission order, and runs {@code afterBatch} after each batch of tasks. The tasks
+ * may block. The worker borrows a thread from the {@link WorkHost} while there is work to do, and
+ * returns the thread when idle.
  *
- * <p>If more work is expected soon, the worker keeps the thread and waits. Waiting avoids waking the timer and the thread pool, and those wake-ups would account for half of a short run's CPU time.
+ * <p>If more work is expected soon, the worker keeps the thread and waits. Waiting avoids waking
+ * the timer and the thread pool, and those wake-ups would account for half of a short run's CPU
+ * time.
  */
 final class BatchWorker {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long MAX_PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** The maximum number of tasks in a batch, so that a continuous stream of tasks cannot starve {@code afterBatch}. */
+  /**
+   * The maximum number of tasks in a batch, so that a continuous stream of tasks cannot starve
+   * {@code afterBatch}.
+   */
   private static final int MAX_BATCH_TASKS = 4_096;
 
   private final WorkHost host;
@@ -68,7 +74,8 @@ final class BatchWorker {
    */
   void submitWithin(long nanos, Runnable task) {
     tasks.add(task);
-    // Read nextBatchNanos after adding the task. The worker clears nextBatchNanos before draining the queue, so the task cannot be missed.
+    // Read nextBatchNanos after adding the task. The worker clears nextBatchNanos before draining
+    // the queue, so the task cannot be missed.
     OptionalLong next = nextBatchNanos;
     if (next.isEmpty() || next.getAsLong() - host.nanoTime() > nanos) {
       wake();
@@ -90,7 +97,8 @@ final class BatchWorker {
   }
 
   /**
-   * Requests another run of {@code afterBatch} no later than {@code atNanos}. Earlier requests are discarded after each batch, so {@code afterBatch} must renew its request every time it runs.
+   * Requests another run of {@code afterBatch} no later than {@code atNanos}. Earlier requests are
+   * discarded after each batch, so {@code afterBatch} must renew its request every time it runs.
    */
   void wakeAt(long atNanos) {
     if (wantedNanos.isEmpty() || atNanos - wantedNanos.getAsLong() < 0) {

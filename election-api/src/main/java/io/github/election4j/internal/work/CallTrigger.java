@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Runs tasks and jobs on the calling thread, for {@code runIfLeader} and {@code runJobIfLeader}. These calls bypass the member's executor, so they have little overhead and start without delay. Thread-safe.
+ * Runs tasks and jobs on the calling thread, for {@code runIfLeader} and {@code runJobIfLeader}.
+ * These calls bypass the member's executor, so they have little overhead and start without delay.
+ * Thread-safe.
  */
 public final class CallTrigger {
 
@@ -95,7 +97,8 @@ public final class CallTrigger {
     if (job.isPresent() && refusesJob(current, enclosing)) {
       return Optional.empty();
     }
-    // A job may call runJobIfLeader with the job's own name. The nested call is part of the same run.
+    // A job may call runJobIfLeader with the job's own name. The nested call is part of the same
+    // run.
     Optional<String> newName =
         job.filter(name -> registry.currentRuns().noneMatch(run -> run.isInJob(name)));
     Optional<NameUse> use =
@@ -110,7 +113,8 @@ public final class CallTrigger {
     try {
       Group group = registry.groupOf(current, use.get().isScheduled());
       // A call that is nested in an uninterrupted run becomes part of that run. With a separate
-      // run, the thread would be interrupted twice, and the second interrupt would disturb the cleanup after the first interrupt.
+      // run, the thread would be interrupted twice, and the second interrupt would disturb the
+      // cleanup after the first interrupt.
       call =
           Optional.of(
               enclosing.stream()
@@ -141,7 +145,9 @@ public final class CallTrigger {
   }
 
   /**
-   * Refuses new jobs from now on. There can be a delay between the call of {@code Election.close} and the start of the hand-over. If a job were to start in between, the close timeout would cut the job's grace period short.
+   * Refuses new jobs from now on. There can be a delay between the call of {@code Election.close}
+   * and the start of the hand-over. If a job were to start in between, the close timeout would cut
+   * the job's grace period short.
    */
   public void onCloseBegun() {
     closing = true;
@@ -162,7 +168,8 @@ public final class CallTrigger {
     private final Group group;
 
     /**
-     * The group that {@link #run} belonged to before this call. If this call is nested in an enclosing run, the run moves back to this group when the call ends.
+     * The group that {@link #run} belonged to before this call. If this call is nested in an
+     * enclosing run, the run moves back to this group when the call ends.
      */
     private final Group groupBefore;
 
@@ -225,7 +232,9 @@ public final class CallTrigger {
     }
 
     /**
-     * Passes the run's interrupt on to the task that called this job. A {@link Run} is interrupted only once, so without this method the task could block forever after the job has consumed the interrupt.
+     * Passes the run's interrupt on to the task that called this job. A {@link Run} is interrupted
+     * only once, so without this method the task could block forever after the job has consumed the
+     * interrupt.
      */
     private void passOnInterrupt() {
       if (borrowed.isEmpty() && run.isInterrupted()) {

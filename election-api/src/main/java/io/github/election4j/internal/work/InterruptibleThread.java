@@ -15,14 +15,18 @@ import java.util.stream.Stream;
 /**
  * Interrupts a run's thread at most once, and never after {@link #leave}.
  *
- * <p>Runs that belong to different {@code Election} instances can be nested on one thread, and the thread has only one interrupt flag. So if an enclosing run is interrupted during an inner run, the flag stays set when the inner run ends.
+ * <p>Runs that belong to different {@code Election} instances can be nested on one thread, and the
+ * thread has only one interrupt flag. So if an enclosing run is interrupted during an inner run,
+ * the flag stays set when the inner run ends.
  */
 abstract class InterruptibleThread implements TaskLauncher.RunThread {
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * The maximum number of times that {@link #awaitInterrupt} checks whether the interrupt has been delivered. After delivery, the method checks up to {@link #MAX_NOTICE_POLLS} times whether the task has cleared the interrupt flag.
+   * The maximum number of times that {@link #awaitInterrupt} checks whether the interrupt has been
+   * delivered. After delivery, the method checks up to {@link #MAX_NOTICE_POLLS} times whether the
+   * task has cleared the interrupt flag.
    */
   private static final int MAX_DELIVERY_POLLS = 1_000;
 
@@ -35,7 +39,8 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
   private final Leadership run;
 
   /**
-   * The run's thread. {@link #enter} completes this future, and any interrupt that was requested before the run started is delivered at that point.
+   * The run's thread. {@link #enter} completes this future, and any interrupt that was requested
+   * before the run started is delivered at that point.
    */
   private final CompletableFuture<Thread> entered = new CompletableFuture<>();
 
@@ -137,7 +142,9 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
     return entered.isDone() && entered.join().isInterrupted();
   }
 
-  // This method polls, because a CPU-bound task may never check its interrupt flag. The wait is bounded by the number of polls rather than by elapsed time, so that a pause of the whole process does not end the wait.
+  // This method polls, because a CPU-bound task may never check its interrupt flag. The wait is
+  // bounded by the number of polls rather than by elapsed time, so that a pause of the whole
+  // process does not end the wait.
   @Override
   public final void awaitInterrupt() {
     for (int i = 0; i < MAX_DELIVERY_POLLS && !delivered.isDone() && !isFlagSet() && !left; i++) {

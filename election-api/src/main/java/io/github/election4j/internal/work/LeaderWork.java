@@ -29,12 +29,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Manages the tasks and jobs of one member. Methods such as {@code whileLeader} and {@code schedule} implement the {@code Election} methods of the same name. The methods may be called from any thread, except for the methods in the last section of this class, which must be called in the member's executor.
+ * Manages the tasks and jobs of one member. Methods such as {@code whileLeader} and {@code
+ * schedule} implement the {@code Election} methods of the same name. The methods may be called from
+ * any thread, except for the methods in the last section of this class, which must be called in the
+ * member's executor.
  */
 public final class LeaderWork {
 
   /**
-   * The maximum number of runs per group that {@link #awaitedByHandOver} returns. That method may be called during a state machine step, so it must not iterate over 10,000 runs.
+   * The maximum number of runs per group that {@link #awaitedByHandOver} returns. That method may
+   * be called during a state machine step, so it must not iterate over 10,000 runs.
    */
   private static final int MAX_LISTED_RUNS = 64;
 
@@ -111,7 +115,8 @@ public final class LeaderWork {
   }
 
   /**
-   * Returns a copy of {@code health} whose {@code detail()} also describes any failures, stuck runs and hanging runs. Its {@code condition()} is unchanged.
+   * Returns a copy of {@code health} whose {@code detail()} also describes any failures, stuck runs
+   * and hanging runs. Its {@code condition()} is unchanged.
    */
   public ElectionHealth addTo(ElectionHealth health) {
     Set<String> troubles = new LinkedHashSet<>(outcomes.troubles());
@@ -164,7 +169,8 @@ public final class LeaderWork {
   }
 
   /**
-   * Waits, for a bounded time, until the runs of a term have received their interrupts. Called on listener threads.
+   * Waits, for a bounded time, until the runs of a term have received their interrupts. Called on
+   * listener threads.
    */
   public void awaitInterrupts(long term) {
     registry
@@ -183,7 +189,8 @@ public final class LeaderWork {
   }
 
   /**
-   * Must be called whenever the lease changes, except for a renewal. The change must already be visible to other threads.
+   * Must be called whenever the lease changes, except for a renewal. The change must already be
+   * visible to other threads.
    */
   public void onLeaseChanged() {
     registry.onLeaseChanged();
@@ -194,13 +201,17 @@ public final class LeaderWork {
     records.onMembersChanged();
   }
 
-  /** Reports that a reply from the member {@code id} has come from a new process, for example after a restart. */
+  /**
+   * Reports that a reply from the member {@code id} has come from a new process, for example after
+   * a restart.
+   */
   public void onPeerRestarted(String id) {
     records.onPeerRestarted(id);
   }
 
   /**
-   * Returns the tracker that the host notifies when another member sends a heartbeat as the leader, releases its lease or disconnects.
+   * Returns the tracker that the host notifies when another member sends a heartbeat as the leader,
+   * releases its lease or disconnects.
    */
   public LegacyMembers legacy() {
     return records.legacy;
@@ -215,7 +226,9 @@ public final class LeaderWork {
   }
 
   /**
-   * Requests a call of {@link WorkHost#onWorkEnded} once all runs of {@code term} and earlier terms have ended or exceeded their grace period. Called after the member has given up its lease for {@code term}.
+   * Requests a call of {@link WorkHost#onWorkEnded} once all runs of {@code term} and earlier terms
+   * have ended or exceeded their grace period. Called after the member has given up its lease for
+   * {@code term}.
    */
   public void reportEndOf(long term) {
     registry.reportEndOf(term);

@@ -7,14 +7,17 @@ package io.github.election4j.internal.work;
 import io.github.election4j.JobStatus;
 
 /**
- * A permit for one call of {@code runJobIfLeader} to use a job name. The caller must invoke either {@link
- * #onRefused}, or {@link #onStarted} and then {@link #onEnded}.
+ * A permit for one call of {@code runJobIfLeader} to use a job name. The caller must invoke either
+ * {@link #onRefused}, or {@link #onStarted} and then {@link #onEnded}.
  */
 interface NameUse {
   /** Used for a call that has no job name, or whose thread already holds the job name. */
   NameUse NONE = () -> {};
 
-  /** Whether the call is a run of a scheduled job, in which case the grace period for scheduled runs applies. */
+  /**
+   * Whether the call is a run of a scheduled job, in which case the grace period for scheduled runs
+   * applies.
+   */
   default boolean isScheduled() {
     return false;
   }

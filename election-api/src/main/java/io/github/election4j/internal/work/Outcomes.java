@@ -28,8 +28,8 @@ final class Outcomes {
   private static final int MAX_NAMED_JOBS = 3;
 
   /**
-   * The maximum number of unfinished runs that are logged in one batch. The log queue holds 1,024 lines, and
-   * a new leader can find 10,000 unfinished runs at once.
+   * The maximum number of unfinished runs that are logged in one batch. The log queue holds 1,024
+   * lines, and a new leader can find 10,000 unfinished runs at once.
    */
   private static final int MAX_LOGGED_RUNS = 500;
 
@@ -40,7 +40,8 @@ final class Outcomes {
   record Result(Outcome outcome, Optional<JobCutShortException> cutShort) {}
 
   /**
-   * A failure in a term. Only the exception's class is kept, because the failure is published in {@code ElectionHealth.detail()}, and the exception's message may contain secrets.
+   * A failure in a term. Only the exception's class is kept, because the failure is published in
+   * {@code ElectionHealth.detail()}, and the exception's message may contain secrets.
    */
   private record Failure(long term, Class<?> type) {}
 
@@ -61,7 +62,8 @@ final class Outcomes {
   private volatile Optional<Throwable> lastFailure = Optional.empty();
 
   /**
-   * The jobs whose latest run failed, keyed by job name. All calls of {@code runIfLeader} share the key {@code Optional.empty()}.
+   * The jobs whose latest run failed, keyed by job name. All calls of {@code runIfLeader} share the
+   * key {@code Optional.empty()}.
    */
   private final Map<Optional<String>, Failure> failedJobs = new ConcurrentHashMap<>();
 
@@ -78,7 +80,8 @@ final class Outcomes {
   }
 
   /**
-   * Logs that a registered task threw an exception as a result of being stopped, for example when the leadership ended. Such an exception is not counted as a failure.
+   * Logs that a registered task threw an exception as a result of being stopped, for example when
+   * the leadership ended. Such an exception is not counted as a failure.
    */
   void onTaskStopped(Run run, Throwable thrown) {
     if (!(thrown instanceof InterruptedException) && run.markReported(thrown)) {
@@ -98,8 +101,8 @@ final class Outcomes {
   }
 
   /**
-   * Reports the end of a call of {@code runIfLeader} or {@code runJobIfLeader}. {@code tracked} is true if the outcome affects {@link
-   * TaskStatus#failing()}.
+   * Reports the end of a call of {@code runIfLeader} or {@code runJobIfLeader}. {@code tracked} is
+   * true if the outcome affects {@link TaskStatus#failing()}.
    */
   Result onCallEnded(Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
     return isCutShort(run, thrown)
@@ -165,7 +168,10 @@ final class Outcomes {
     return stuck.size();
   }
 
-  /** Returns the descriptions of the first few stuck or failing jobs, for {@code ElectionHealth.detail()}. */
+  /**
+   * Returns the descriptions of the first few stuck or failing jobs, for {@code
+   * ElectionHealth.detail()}.
+   */
   List<String> troubles() {
     Stream<String> runs =
         failedJobs.entrySet().stream()
@@ -241,7 +247,8 @@ final class Outcomes {
             "%s was interrupted in term %d, so its work may be incomplete: %s"
                 .formatted(subject(job), run.term(), run.whyCutShort()));
     thrown.ifPresent(cut::initCause);
-    // Pass to markReported() whichever exception the call will throw. runJobIfLeader throws the new JobCutShortException, whereas runIfLeader rethrows the task's exception.
+    // Pass to markReported() whichever exception the call will throw. runJobIfLeader throws the new
+    // JobCutShortException, whereas runIfLeader rethrows the task's exception.
     if ((job.isPresent() ? Optional.<Throwable>of(cut) : thrown)
         .map(run::markReported)
         .orElse(true)) {

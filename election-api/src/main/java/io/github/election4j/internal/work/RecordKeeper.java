@@ -21,7 +21,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
- * Manages the job records of one member. This class owns the {@link RecordStore} and the {@link Replication}, and exchanges the replication messages over the host's transport. The transport's threads do nothing but queue work for the {@link BatchWorker}, because those threads are also needed to renew the lease.
+ * Manages the job records of one member. This class owns the {@link RecordStore} and the {@link
+ * Replication}, and exchanges the replication messages over the host's transport. The transport's
+ * threads do nothing but queue work for the {@link BatchWorker}, because those threads are also
+ * needed to renew the lease.
  */
 final class RecordKeeper {
 
@@ -47,8 +50,8 @@ final class RecordKeeper {
   private final Listener listener;
 
   /**
-   * Becomes true as soon as this member schedules a job, loads a saved record or receives an envelope. The worker
-   * has no work until then.
+   * Becomes true as soon as this member schedules a job, loads a saved record or receives an
+   * envelope. The worker has no work until then.
    */
   private volatile boolean inUse;
 
@@ -59,7 +62,9 @@ final class RecordKeeper {
     void onFirstUse();
 
     /**
-     * Called on the worker before the replication is updated. If this member's leadership has ended, the listener retracts the member's claims on ticks that have not started, before another leader can read the records.
+     * Called on the worker before the replication is updated. If this member's leadership has
+     * ended, the listener retracts the member's claims on ticks that have not started, before
+     * another leader can read the records.
      */
     void beforeUpdate(Now now);
   }
@@ -75,7 +80,10 @@ final class RecordKeeper {
     replication = new Replication(store, legacy);
   }
 
-  /** Returns how many bytes of records fit into one envelope, given the size limit of the host's transport. */
+  /**
+   * Returns how many bytes of records fit into one envelope, given the size limit of the host's
+   * transport.
+   */
   static int maxRecordsBytes(WorkHost host) {
     return RecordCodec.maxRecordsBytes(host.maxEnvelopeBodyBytes().orElse(Envelope.MAX_BODY_BYTES));
   }
@@ -105,7 +113,10 @@ final class RecordKeeper {
     }
   }
 
-  /** Updates {@link #replication} with the host's current {@link Members}, and returns that snapshot. Called on the worker. */
+  /**
+   * Updates {@link #replication} with the host's current {@link Members}, and returns that
+   * snapshot. Called on the worker.
+   */
   Members update(Now now) {
     Members members = host.members();
     listener.beforeUpdate(now);
@@ -114,8 +125,8 @@ final class RecordKeeper {
   }
 
   /**
-   * Returns a message for {@code ElectionHealth.detail()} if this member's transport does not support envelopes.
-   * May be called from any thread.
+   * Returns a message for {@code ElectionHealth.detail()} if this member's transport does not
+   * support envelopes. May be called from any thread.
    */
   Optional<String> limitation() {
     return host.maxEnvelopeBodyBytes().isPresent()

@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A registered task or scheduled job. The runs of one registration execute one at a time, on dedicated threads. An instance must be constructed on the application thread that registers the task or job, because the runs inherit that thread's context.
+ * A registered task or scheduled job. The runs of one registration execute one at a time, on
+ * dedicated threads. An instance must be constructed on the application thread that registers the
+ * task or job, because the runs inherit that thread's context.
  */
 abstract class Registered implements Registration {
 
@@ -37,7 +39,8 @@ abstract class Registered implements Registration {
     void onReturned(Run run, Optional<Throwable> thrown);
 
     /**
-     * Called on any thread at the end of a run that was started by {@link #launch}. The call may happen before {@code launch} returns.
+     * Called on any thread at the end of a run that was started by {@link #launch}. The call may
+     * happen before {@code launch} returns.
      */
     void onEnded(Run run);
   }
@@ -54,7 +57,9 @@ abstract class Registered implements Registration {
   }
 
   /**
-   * Starts a run. Returns false without starting the run if the lease has ended or the registration is closed. If the run's thread cannot be started, the run is reported as failed. The previous run must have ended.
+   * Starts a run. Returns false without starting the run if the lease has ended or the registration
+   * is closed. If the run's thread cannot be started, the run is reported as failed. The previous
+   * run must have ended.
    */
   final boolean launch(Group group, Body body) {
     Run run = group.newRun(this::isCancelled);

@@ -15,9 +15,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * One run of a task, in one term and on one thread. A {@code Run} also serves as the {@link Leadership} that is passed to the task, which lets the run record whether the task has observed the end of the leadership.
- * Calls of {@code runIfLeader} and {@code runJobIfLeader} within the task belong to the same run.
- * The methods may be called from any thread, unless noted otherwise.
+ * One run of a task, in one term and on one thread. A {@code Run} also serves as the {@link
+ * Leadership} that is passed to the task, which lets the run record whether the task has observed
+ * the end of the leadership. Calls of {@code runIfLeader} and {@code runJobIfLeader} within the
+ * task belong to the same run. The methods may be called from any thread, unless noted otherwise.
  */
 final class Run implements Leadership {
 
@@ -50,7 +51,10 @@ final class Run implements Leadership {
   private volatile boolean interrupted;
   private volatile boolean ended;
 
-  /** The exception that was most recently passed to {@link #markReported}. Confined to the run's thread until the run has ended. */
+  /**
+   * The exception that was most recently passed to {@link #markReported}. Confined to the run's
+   * thread until the run has ended.
+   */
   private Optional<Throwable> reported = Optional.empty();
 
   /** Creates a run. {@code cancelled} returns whether the task's registration is closed. */
@@ -110,9 +114,10 @@ final class Run implements Leadership {
   }
 
   /**
-   * Records that a job begins within this run, and returns whether the job may start. {@link #leaveJob}
-   * must be called in either case, unless the run ends with the job. A nested job may start during
-   * a hand-over, because the outer job would otherwise finish without the nested job's work.
+   * Records that a job begins within this run, and returns whether the job may start. {@link
+   * #leaveJob} must be called in either case, unless the run ends with the job. A nested job may
+   * start during a hand-over, because the outer job would otherwise finish without the nested job's
+   * work.
    */
   @SuppressWarnings("NonAtomicVolatileUpdate") // One thread writes jobs.
   boolean enterJob(String name) {
@@ -141,13 +146,16 @@ final class Run implements Leadership {
     return jobs > 0;
   }
 
-  /** Returns the name of the outermost job in progress, or empty if this run is not executing a job. */
+  /**
+   * Returns the name of the outermost job in progress, or empty if this run is not executing a job.
+   */
   Optional<String> job() {
     return isInJob() ? Optional.of(jobName) : Optional.empty();
   }
 
   /**
-   * Returns whether this run is executing a job during a hand-over, in which case the run's interrupt is delayed.
+   * Returns whether this run is executing a job during a hand-over, in which case the run's
+   * interrupt is delayed.
    */
   boolean mayFinish() {
     return jobs > 0 && leadership.isHandingOver();
@@ -161,15 +169,17 @@ final class Run implements Leadership {
   }
 
   /**
-   * Returns whether the job may have stopped early because of a hand-over. Returns true if the job has called {@link #isHandingOver} and the result was true. Also returns true if the job has thrown
-   * an exception during the hand-over, because the application may be shutting down.
+   * Returns whether the job may have stopped early because of a hand-over. Returns true if the job
+   * has called {@link #isHandingOver} and the result was true. Also returns true if the job has
+   * thrown an exception during the hand-over, because the application may be shutting down.
    */
   boolean hasStoppedForHandOver(boolean hasThrown) {
     return foundHandOver || (hasThrown && leadership.isHandingOver());
   }
 
   /**
-   * Returns the part of a message that explains why the run was cut short, and, where possible, what to change.
+   * Returns the part of a message that explains why the run was cut short, and, where possible,
+   * what to change.
    */
   String whyCutShort() {
     if (cancelled.getAsBoolean() && interrupted) {
@@ -190,7 +200,9 @@ final class Run implements Leadership {
   }
 
   /**
-   * Returns whether {@code thrown} counts as a failure of the task. An exception that may have been caused by the end of the leadership is not a failure. For example, an interrupt can make I/O operations throw.
+   * Returns whether {@code thrown} counts as a failure of the task. An exception that may have been
+   * caused by the end of the leadership is not a failure. For example, an interrupt can make I/O
+   * operations throw.
    */
   boolean isFailure(Throwable thrown) {
     if (thrown instanceof InterruptedException || thrown instanceof JobCutShortException) {
@@ -203,7 +215,8 @@ final class Run implements Leadership {
   }
 
   /**
-   * Marks an exception as reported. Returns false if a nested call has already reported the exception, so that each failure is counted only once.
+   * Marks an exception as reported. Returns false if a nested call has already reported the
+   * exception, so that each failure is counted only once.
    */
   boolean markReported(Throwable thrown) {
     boolean isNew = !reported.equals(Optional.of(thrown));
@@ -226,12 +239,13 @@ final class Run implements Leadership {
   }
 
   /**
-   * Moves this run to {@code target}, another group in the same term, so that the target's grace period applies to the run. Has no effect if {@code target} no longer accepts runs. Only the run's thread may call
-   * this method.
+   * Moves this run to {@code target}, another group in the same term, so that the target's grace
+   * period applies to the run. Has no effect if {@code target} no longer accepts runs. Only the
+   * run's thread may call this method.
    *
-   * <p>Safety: the run does not leave its old group until {@code target} has accepted the run, under the same
-   * conditions as a new run. So the run is always in a group, and the member always waits for the
-   * run before releasing its lease.
+   * <p>Safety: the run does not leave its old group until {@code target} has accepted the run,
+   * under the same conditions as a new run. So the run is always in a group, and the member always
+   * waits for the run before releasing its lease.
    */
   void moveTo(Group target) {
     Group source = group;
@@ -256,8 +270,7 @@ final class Run implements Leadership {
   }
 
   /**
-   * Sets this run's thread, and returns the argument. Called once, before the run is
-   * registered.
+   * Sets this run's thread, and returns the argument. Called once, before the run is registered.
    */
   <T extends RunThread> T attach(T own) {
     thread = own;

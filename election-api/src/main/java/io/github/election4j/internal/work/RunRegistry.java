@@ -29,37 +29,46 @@ import java.util.stream.Stream;
  * Tracks every run that has not ended, interrupts the runs when their leadership ends, and notifies
  * the host when the lease may be released.
  *
- * <p><b>Why no run starts after the lease is released</b> (design, section 4 rule 17, Grace). A thread that starts a run first registers the run and <em>then</em> reads the lease, in {@link
+ * <p><b>Why no run starts after the lease is released</b> (design, section 4 rule 17, Grace). A
+ * thread that starts a run first registers the run and <em>then</em> reads the lease, in {@link
  * Group#tryRegister}. The member first publishes the end of its lease and <em>then</em> looks for
- * runs, in {@link #reportIfDecided}. The lease and {@link Group#size} are volatile. So either the member sees the run and waits for the run to end, or the thread sees that the lease has ended and does not
- * start the run.
+ * runs, in {@link #reportIfDecided}. The lease and {@link Group#size} are volatile. So either the
+ * member sees the run and waits for the run to end, or the thread sees that the lease has ended and
+ * does not start the run.
  *
- * <p>Scheduled runs also start during a hand-over, but only while the scheduler has a <em>hold</em> on the lease. A hold prevents the member from releasing the lease. The same argument applies: a
+ * <p>Scheduled runs also start during a hand-over, but only while the scheduler has a <em>hold</em>
+ * on the lease. A hold prevents the member from releasing the lease. The same argument applies: a
  * thread registers its run and then reads the hold, and {@link #reportIfDecided} reads the hold and
  * then looks for runs.
  *
- * <p>Before releasing its lease, the member also waits for runs from earlier terms, because the member may have become the leader again while such a run was still ignoring its interrupt (design, section 4 rule 8, Hand-over).
+ * <p>Before releasing its lease, the member also waits for runs from earlier terms, because the
+ * member may have become the leader again while such a run was still ignoring its interrupt
+ * (design, section 4 rule 8, Hand-over).
  *
  * <p><b>The grace period.</b> When a leadership ends, its runs are interrupted at once. In a
- * hand-over, a run that is executing a job is not interrupted until nine tenths of the grace period have passed, which leaves the last tenth for cleanup. A run that outlasts the grace period has
+ * hand-over, a run that is executing a job is not interrupted until nine tenths of the grace period
+ * have passed, which leaves the last tenth for cleanup. A run that outlasts the grace period has
  * <em>overrun</em>, and in that case the member does not release its lease, but lets it expire.
  *
- * <p>This class is confined to the executor of {@link WorkHost#execute}, unless noted otherwise. The class uses no locks, because the executor must never wait for an application thread. The executor may also be sending the heartbeats, so it merely counts the runs; a separate thread iterates over the runs to interrupt them.
+ * <p>This class is confined to the executor of {@link WorkHost#execute}, unless noted otherwise.
+ * The class uses no locks, because the executor must never wait for an application thread. The
+ * executor may also be sending the heartbeats, so it merely counts the runs; a separate thread
+ * iterates over the runs to interrupt them.
  */
 final class RunRegistry {
 
   private static final double INTERRUPT_FRACTION = 0.9;
 
   /**
-   * If delivering the interrupts takes longer than this time, the delivering thread is assumed to be blocked, and
-   * another thread delivers the remaining interrupts.
+   * If delivering the interrupts takes longer than this time, the delivering thread is assumed to
+   * be blocked, and another thread delivers the remaining interrupts.
    */
   private static final long BLOCKED_INTERRUPT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
-   * The owner of a hold on the lease. A hold delays the release of the lease so that scheduled runs can start
-   * during a hand-over. The methods report the progress of the hand-over, and are called in the
-   * executor.
+   * The owner of a hold on the lease. A hold delays the release of the lease so that scheduled runs
+   * can start during a hand-over. The methods report the progress of the hand-over, and are called
+   * in the executor.
    */
   interface Holder {
 
@@ -72,7 +81,10 @@ final class RunRegistry {
     void onHoldLost();
   }
 
-  /** Identifies a group of runs. Scheduled runs have their own grace period, so each term has two groups. */
+  /**
+   * Identifies a group of runs. Scheduled runs have their own grace period, so each term has two
+   * groups.
+   */
   private record Key(long term, boolean scheduled) {}
 
   private enum Phase {
@@ -141,8 +153,9 @@ final class RunRegistry {
   // ---- in the executor
 
   /**
-   * Must be called whenever the lease changes, except for a renewal. This method checks all groups, because a lease can become valid simply because time has passed. A call of {@code
-   * runIfLeader} can therefore run in a leadership that the executor has not reported yet.
+   * Must be called whenever the lease changes, except for a renewal. This method checks all groups,
+   * because a lease can become valid simply because time has passed. A call of {@code runIfLeader}
+   * can therefore run in a leadership that the executor has not reported yet.
    */
   void onLeaseChanged() {
     for (Group group : groups.values()) {
@@ -153,7 +166,8 @@ final class RunRegistry {
   }
 
   /**
-   * Immediately interrupts the runs that are within their grace period. Returns true if there was at least one such run.
+   * Immediately interrupts the runs that are within their grace period. Returns true if there was
+   * at least one such run.
    */
   boolean interruptEnding() {
     boolean any = groups().anyMatch(group -> group.phase == Phase.IN_GRACE && group.hasRuns());
@@ -189,7 +203,9 @@ final class RunRegistry {
         holder.get().onOtherRunsEnded();
       }
     } else if (left.stream().allMatch(Group::hasOverrun)) {
-      // Safety: call onWorkEnded() only when the runs of every group have ended or exceeded their grace period. The call stops the heartbeats, and until then the heartbeats must keep other members from becoming active.
+      // Safety: call onWorkEnded() only when the runs of every group have ended or exceeded their
+      // grace period. The call stops the heartbeats, and until then the heartbeats must keep other
+      // members from becoming active.
       awaitedTerm = OptionalLong.empty();
       host.onWorkEnded(term, !left.isEmpty());
     }
@@ -210,11 +226,15 @@ final class RunRegistry {
         new ConcurrentSkipListSet<>(Comparator.comparingLong(Run::number));
 
     /**
-     * The size of {@link #runs}. The size is tracked separately, because the set's methods do not have volatile memory semantics.
+     * The size of {@link #runs}. The size is tracked separately, because the set's methods do not
+     * have volatile memory semantics.
      */
     private final AtomicInteger size = new AtomicInteger();
 
-    /** The owner of the hold that keeps the member from releasing its lease, or empty if there is no hold. */
+    /**
+     * The owner of the hold that keeps the member from releasing its lease, or empty if there is no
+     * hold.
+     */
     private volatile Optional<Holder> holder = Optional.empty();
 
     private volatile Phase phase = Phase.LEADING;
@@ -263,7 +283,8 @@ final class RunRegistry {
     }
 
     /**
-     * Removes a run. This method notifies the host only when the last run is removed after the leadership has ended.
+     * Removes a run. This method notifies the host only when the last run is removed after the
+     * leadership has ended.
      */
     void unregister(Run run) {
       if (runs.remove(run) && size.decrementAndGet() == 0 && !leadership.isValid()) {
@@ -302,7 +323,8 @@ final class RunRegistry {
     }
 
     /**
-     * Returns the runs, oldest first. The executor must not iterate over the whole stream, because executor tasks must be short.
+     * Returns the runs, oldest first. The executor must not iterate over the whole stream, because
+     * executor tasks must be short.
      */
     Stream<Run> runs() {
       return hasRuns() ? runs.stream() : Stream.empty();

@@ -21,8 +21,8 @@ public interface TaskLauncher {
   OwnThread prepare(Runnable body, Leadership run, Runnable onEnd);
 
   /**
-   * Returns a launcher for one registered task or job. Runs that the launcher starts inherit the calling thread's context.
-   * {@code job} is the job's name, or empty for a task.
+   * Returns a launcher for one registered task or job. Runs that the launcher starts inherit the
+   * calling thread's context. {@code job} is the job's name, or empty for a task.
    */
   default TaskLauncher withCallerContext(Optional<String> job) {
     return this;
@@ -33,7 +33,10 @@ public interface TaskLauncher {
     throw new UnsupportedOperationException("a simulation must call CallTrigger.begin");
   }
 
-  /** Returns the runs on the calling thread, outermost first. The runs may belong to any {@code Election} in this process. */
+  /**
+   * Returns the runs on the calling thread, outermost first. The runs may belong to any {@code
+   * Election} in this process.
+   */
   default List<Leadership> currentRuns() {
     return List.of();
   }
@@ -49,7 +52,10 @@ public interface TaskLauncher {
   /** Stops the idle threads that are waiting for another run. */
   default void close() {}
 
-  /** The thread that executes one run. The thread is interrupted at most once, so that the task can clean up without being interrupted again. */
+  /**
+   * The thread that executes one run. The thread is interrupted at most once, so that the task can
+   * clean up without being interrupted again.
+   */
   interface RunThread {
 
     /**
@@ -59,7 +65,8 @@ public interface TaskLauncher {
     void interrupt();
 
     /**
-     * Waits, for a bounded time, until the run has received its interrupt or has ended. Must not be called during a state machine step.
+     * Waits, for a bounded time, until the run has received its interrupt or has ended. Must not be
+     * called during a state machine step.
      */
     default void awaitInterrupt() {}
 
@@ -71,8 +78,8 @@ public interface TaskLauncher {
   interface OwnThread extends RunThread {
 
     /**
-     * Starts the run without waiting for it to finish. If this method throws, neither the body nor {@code
-     * onEnd} runs.
+     * Starts the run without waiting for it to finish. If this method throws, neither the body nor
+     * {@code onEnd} runs.
      */
     void start();
   }
@@ -80,10 +87,11 @@ public interface TaskLauncher {
   interface Borrowed extends RunThread {
 
     /**
-     * Ends the run, and clears the interrupt flag if this run has set it. The run does not interrupt the thread afterwards.
-     * Called once, on the borrowed thread.
+     * Ends the run, and clears the interrupt flag if this run has set it. The run does not
+     * interrupt the thread afterwards. Called once, on the borrowed thread.
      *
-     * @return true if the run was interrupted and the interrupt was meant for this run alone, in which case the interrupt must not be passed on to the caller
+     * @return true if the run was interrupted and the interrupt was meant for this run alone, in
+     *     which case the interrupt must not be passed on to the caller
      */
     boolean giveBack();
   }

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Starts each registered task when this member becomes the leader, and applies the task's {@link OnFailure}
- * policy. Confined to the executor, unless noted otherwise.
+ * Starts each registered task when this member becomes the leader, and applies the task's {@link
+ * OnFailure} policy. Confined to the executor, unless noted otherwise.
  */
 final class TaskTrigger {
 
@@ -42,7 +42,10 @@ final class TaskTrigger {
     this.outcomes = outcomes;
   }
 
-  /** Registers a task, which starts at once if this member is the leader. May be called from any thread. */
+  /**
+   * Registers a task, which starts at once if this member is the leader. May be called from any
+   * thread.
+   */
   Registration add(LeadershipTask work, boolean onlyOnce, Optional<OnFailure> policy) {
     Task task = new Task(work, onlyOnce, policy);
     host.execute(
@@ -53,7 +56,10 @@ final class TaskTrigger {
     return task;
   }
 
-  /** Returns the exception from one of the currently failing tasks, if any. May be called from any thread. */
+  /**
+   * Returns the exception from one of the currently failing tasks, if any. May be called from any
+   * thread.
+   */
   Optional<Throwable> anyFailure() {
     return failed.stream().filter(Task::isFailing).flatMap(task -> task.failure.stream()).findAny();
   }
@@ -112,7 +118,8 @@ final class TaskTrigger {
     }
 
     /**
-     * Starts the task if this member is the leader. Does nothing if the task has already run in this term, or is still running from an earlier term.
+     * Starts the task if this member is the leader. Does nothing if the task has already run in
+     * this term, or is still running from an earlier term.
      */
     void startIfDue() {
       leadership()
@@ -151,7 +158,9 @@ final class TaskTrigger {
     }
 
     /**
-     * Handles the end of a run. A single executor task both counts a failure and applies the {@link OnFailure} policy, so other executor tasks never see the new count before the policy has taken effect.
+     * Handles the end of a run. A single executor task both counts a failure and applies the {@link
+     * OnFailure} policy, so other executor tasks never see the new count before the policy has
+     * taken effect.
      */
     private void afterRun(Run run) {
       busy = false;

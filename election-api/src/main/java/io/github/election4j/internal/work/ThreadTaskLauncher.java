@@ -16,10 +16,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs each application task on a dedicated thread, with the context of the thread that
- * registered the task.
+ * Runs each application task on a dedicated thread, with the context of the thread that registered
+ * the task.
  *
- * <p>A thread inherits thread locals only from the thread that creates it, but runs are started by the library's threads. So the registering thread creates the thread for the first run, and each run's thread creates the thread for the next run before calling the task.
+ * <p>A thread inherits thread locals only from the thread that creates it, but runs are started by
+ * the library's threads. So the registering thread creates the thread for the first run, and each
+ * run's thread creates the thread for the next run before calling the task.
  *
  * <p>Starting a platform thread takes longer than a short run. So the platform thread of a
  * scheduled job waits for a while after a run, and is reused for the job's next run.
@@ -27,11 +29,15 @@ import java.util.concurrent.TimeoutException;
 public final class ThreadTaskLauncher implements TaskLauncher {
 
   /**
-   * Creates the launcher's threads. An implementation may track the threads, in order to wait for their termination when the {@code Election} is closed.
+   * Creates the launcher's threads. An implementation may track the threads, in order to wait for
+   * their termination when the {@code Election} is closed.
    */
   public interface Threads {
 
-    /** Returns an unstarted thread for application code. The thread inherits the calling thread's context. */
+    /**
+     * Returns an unstarted thread for application code. The thread inherits the calling thread's
+     * context.
+     */
     Thread newUserThread(String purpose, Runnable body);
 
     /** Returns an unstarted daemon thread that inherits nothing from the calling thread. */
@@ -61,12 +67,17 @@ public final class ThreadTaskLauncher implements TaskLauncher {
   private static final CompletableFuture<Optional<ThreadRun>> NO_RUN =
       CompletableFuture.completedFuture(Optional.empty());
 
-  /** The maximum number of idle threads per {@code Election}. A limit is needed because an {@code Election} may have 10,000 jobs. */
+  /**
+   * The maximum number of idle threads per {@code Election}. A limit is needed because an {@code
+   * Election} may have 10,000 jobs.
+   */
   private static final int MAX_IDLE_THREADS = 64;
 
   private final Threads threads;
 
-  /** The threads that are waiting for another run. Shared by all launchers of one {@code Election}. */
+  /**
+   * The threads that are waiting for another run. Shared by all launchers of one {@code Election}.
+   */
   private final IdleThreads idleThreads;
 
   /**
@@ -76,14 +87,17 @@ public final class ThreadTaskLauncher implements TaskLauncher {
   private volatile CompletableFuture<Optional<ThreadRun>> nextRun = NO_RUN;
 
   /**
-   * The thread name's suffix, which contains the job's name. The job's name comes last, because log formats often keep only the end of a long thread name.
+   * The thread name's suffix, which contains the job's name. The job's name comes last, because log
+   * formats often keep only the end of a long thread name.
    */
   private final String nameSuffix;
 
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   /**
-   * The unstarted thread for the next run. Starting a run consumes the thread, and this field stays empty until that thread has created its successor. The field also stays empty if the thread could not be started.
+   * The unstarted thread for the next run. Starting a run consumes the thread, and this field stays
+   * empty until that thread has created its successor. The field also stays empty if the thread
+   * could not be started.
    */
   private volatile Optional<Unstarted> next = Optional.empty();
 
@@ -150,8 +164,8 @@ public final class ThreadTaskLauncher implements TaskLauncher {
   }
 
   /**
-   * Makes the current thread available for the job's next run. Called before the end of the current run is
-   * reported, because the next run may follow at once.
+   * Makes the current thread available for the job's next run. Called before the end of the current
+   * run is reported, because the next run may follow at once.
    */
   private CompletableFuture<Optional<ThreadRun>> offerThread() {
     if (Thread.currentThread().isVirtual()
@@ -232,7 +246,8 @@ public final class ThreadTaskLauncher implements TaskLauncher {
     }
 
     /**
-     * Starts the run. {@link #next} is consumed here and not in {@code prepare}, so that the thread with the inherited context is not lost if a prepared run is never started.
+     * Starts the run. {@link #next} is consumed here and not in {@code prepare}, so that the thread
+     * with the inherited context is not lost if a prepared run is never started.
      */
     @Override
     public void start() {

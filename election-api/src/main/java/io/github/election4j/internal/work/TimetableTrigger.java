@@ -27,7 +27,9 @@ import java.util.Optional;
 /**
  * Starts the runs that the {@link Timetable} chooses.
  *
- * <p>The timetable runs application code, and may start a thousand runs at once. The timetable is therefore confined to {@link #worker}, which plays no part in renewing the lease. The member's executor merely forwards events to the worker. The {@link RecordKeeper} uses the same worker.
+ * <p>The timetable runs application code, and may start a thousand runs at once. The timetable is
+ * therefore confined to {@link #worker}, which plays no part in renewing the lease. The member's
+ * executor merely forwards events to the worker. The {@link RecordKeeper} uses the same worker.
  */
 final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listener {
 
@@ -44,8 +46,8 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   private final BatchWorker worker;
 
   /**
-   * The most recently gained leadership, while {@link #holdIfLeading} has not yet placed a hold on its lease. Empty otherwise.
-   * Only the executor writes this field.
+   * The most recently gained leadership, while {@link #holdIfLeading} has not yet placed a hold on
+   * its lease. Empty otherwise. Only the executor writes this field.
    */
   private volatile Optional<Gain> unheld = Optional.empty();
 
@@ -82,14 +84,17 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   @Override
   public void onFirstUse() {
     // unheld is read after isInUse() has become true, and the executor writes unheld before it
-    // reads isInUse(). So at least one of the two threads sees both writes and calls holdIfLeading().
+    // reads isInUse(). So at least one of the two threads sees both writes and calls
+    // holdIfLeading().
     if (unheld.isPresent()) {
       host.execute(this::holdIfLeading);
     }
   }
 
   /**
-   * Acquires a job name for a call of {@code runJobIfLeader}. Several calls can share a name that does not belong to a scheduled job, but a scheduled job's name is exclusive. Returns empty if the name is in use and cannot be shared, or if one of the job's ticks is waiting to start.
+   * Acquires a job name for a call of {@code runJobIfLeader}. Several calls can share a name that
+   * does not belong to a scheduled job, but a scheduled job's name is exclusive. Returns empty if
+   * the name is in use and cannot be shared, or if one of the job's ticks is waiting to start.
    */
   Optional<NameUse> tryUse(String name, long term) {
     Optional<JobState> job = names.find(name);
@@ -121,8 +126,8 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   }
 
   /**
-   * Returns the reason why no scheduled job can start, for {@code ElectionHealth.detail()}. Returns empty if jobs
-   * can start.
+   * Returns the reason why no scheduled job can start, for {@code ElectionHealth.detail()}. Returns
+   * empty if jobs can start.
    */
   Optional<String> obstacle() {
     if (worker.isInBatchFor(Timetable.MIN_STUCK_NANOS)) {
@@ -136,8 +141,8 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   }
 
   /**
-   * Returns a message for {@code ElectionHealth.detail()} if this member has scheduled jobs but its transport
-   * does not support envelopes.
+   * Returns a message for {@code ElectionHealth.detail()} if this member has scheduled jobs but its
+   * transport does not support envelopes.
    */
   Optional<String> limitation() {
     return isEmpty() ? Optional.empty() : records.limitation();
@@ -159,10 +164,10 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
   }
 
   /**
-   * If job records are in use, places a hold on the current lease (see {@link RunRegistry}), so that a hand-over waits
-   * for the timetable. Even a leader without jobs must keep the records of other members' jobs up
-   * to date. If no member has a scheduled job, no hold is placed, and a hand-over
-   * does not wait for the worker.
+   * If job records are in use, places a hold on the current lease (see {@link RunRegistry}), so
+   * that a hand-over waits for the timetable. Even a leader without jobs must keep the records of
+   * other members' jobs up to date. If no member has a scheduled job, no hold is placed, and a
+   * hand-over does not wait for the worker.
    */
   private void holdIfLeading() {
     Optional<Gain> gain = unheld.filter(latest -> host.holdsLease(latest.leadership().term()));
@@ -314,7 +319,9 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     @Override
     public void onReturned(Run run, Optional<Throwable> thrown) {
       Outcome own = outcomes.onScheduledRunEnded(run, started, thrown);
-      // A run whose thread could not be started is logged as a failure. If the job uses atLeastOnceWithin, the run is nevertheless recorded as interrupted, because the work was never attempted.
+      // A run whose thread could not be started is logged as a failure. If the job uses
+      // atLeastOnceWithin, the run is nevertheless recorded as interrupted, because the work was
+      // never attempted.
       outcome = !hasThread && started.mayRepeat() ? Outcome.INTERRUPTED : own;
     }
 

@@ -20,7 +20,9 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The services that {@link LeaderWork} needs from the member that hosts it. The methods may be called from any thread, except for the callbacks in the last section of this interface, which are called in the member's executor.
+ * The services that {@link LeaderWork} needs from the member that hosts it. The methods may be
+ * called from any thread, except for the callbacks in the last section of this interface, which are
+ * called in the member's executor.
  */
 public interface WorkHost {
 
@@ -59,13 +61,14 @@ public interface WorkHost {
   void execute(Runnable task);
 
   /**
-   * Runs a task in the executor after a delay. To cancel the task, close the returned registration from within the executor.
+   * Runs a task in the executor after a delay. To cancel the task, close the returned registration
+   * from within the executor.
    */
   Registration executeAfter(long delayNanos, Runnable task);
 
   /**
-   * Like {@link #executeAfter}, but used for the retry delay after an application task has failed. The host also logs the
-   * delay.
+   * Like {@link #executeAfter}, but used for the retry delay after an application task has failed.
+   * The host also logs the delay.
    */
   Registration retryAfter(long delayNanos, OnFailure policy, Runnable task);
 
@@ -78,7 +81,9 @@ public interface WorkHost {
   void wakeAt(long atNanos, Runnable task);
 
   /**
-   * Parks the calling thread for at most {@code nanos}. The thread must have been provided by {@link #executeBlocking}. Returns false without parking if the host does not allow any more parked threads.
+   * Parks the calling thread for at most {@code nanos}. The thread must have been provided by
+   * {@link #executeBlocking}. Returns false without parking if the host does not allow any more
+   * parked threads.
    */
   default boolean tryPark(long nanos) {
     return false;
@@ -95,7 +100,10 @@ public interface WorkHost {
     log(level, leadership().term(), event.text(), event.text(), Optional.empty());
   }
 
-  /** Returns the {@link Leadership} for the current term. The leadership is valid only while this member is the active leader. */
+  /**
+   * Returns the {@link Leadership} for the current term. The leadership is valid only while this
+   * member is the active leader.
+   */
   Leadership leadership();
 
   /**
@@ -134,11 +142,14 @@ public interface WorkHost {
   /** Reports whether a run has outlasted its grace period and has still not ended. */
   void setHanging(boolean hanging);
 
-  /** Reports whether a task's {@link OnFailure} policy currently prevents this member from leading. */
+  /**
+   * Reports whether a task's {@link OnFailure} policy currently prevents this member from leading.
+   */
   void setResigned(boolean resigned);
 
   /**
-   * Reports that the last run in a group has ended. Called only if the group's leadership is already over. Unlike the other callbacks, this method may be called on any thread.
+   * Reports that the last run in a group has ended. Called only if the group's leadership is
+   * already over. Unlike the other callbacks, this method may be called on any thread.
    */
   default void onRunsEnded() {}
 }

@@ -25,7 +25,8 @@ public final class LeaderHistory {
   /**
    * A failover, consisting of the killed leader's tenure and all subsequent tenures.
    *
-   * @param endedAt when the leader was killed or when it reported losing leadership, whichever was earlier
+   * @param endedAt when the leader was killed or when it reported losing leadership, whichever was
+   *     earlier
    */
   public record Failover(Tenure before, Instant endedAt, Instant killedAt, List<Tenure> after) {
 

@@ -34,7 +34,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A cluster on this machine, in which each member runs in its own process and communicates over loopback TCP. Each member's standard input is a pipe from this process, so all members exit when
+ * A cluster on this machine, in which each member runs in its own process and communicates over
+ * loopback TCP. Each member's standard input is a pipe from this process, so all members exit when
  * this process exits. Not thread-safe, except for {@link #close}.
  */
 public final class LocalCluster implements AutoCloseable {
@@ -178,7 +179,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Stops tracking a member's process and returns the process. After this call, the process's exit is not reported as an error, and {@link #close} does not stop the process.
+   * Stops tracking a member's process and returns the process. After this call, the process's exit
+   * is not reported as an error, and {@link #close} does not stop the process.
    */
   public Process release(String id) {
     return Optional.ofNullable(running.remove(id)).orElseThrow();
@@ -238,7 +240,10 @@ public final class LocalCluster implements AutoCloseable {
                 id, process.exitValue(), String.join(" / ", Files.readAllLines(messages(id)))));
   }
 
-  /** Stops all processes, gracefully if possible, and deletes the cluster's temporary directory. Idempotent. */
+  /**
+   * Stops all processes, gracefully if possible, and deletes the cluster's temporary directory.
+   * Idempotent.
+   */
   @Override
   public void close() {
     lock.lock();

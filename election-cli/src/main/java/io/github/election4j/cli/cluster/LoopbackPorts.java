@@ -13,14 +13,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds free ports below the ephemeral port range. If a killed member's port were within that range, a client socket could be assigned that port as its local port and connect to itself.
+ * Finds free ports below the ephemeral port range. If a killed member's port were within that
+ * range, a client socket could be assigned that port as its local port and connect to itself.
  */
 public final class LoopbackPorts {
 
   private static final int MIN_PORT = 10_240;
 
   /**
-   * The exclusive upper bound of the port range. Ports from this number upward are avoided, because the test kit's {@code FreePorts} reserves them without binding them.
+   * The exclusive upper bound of the port range. Ports from this number upward are avoided, because
+   * the test kit's {@code FreePorts} reserves them without binding them.
    */
   private static final int MAX_PORT = 16_000;
 

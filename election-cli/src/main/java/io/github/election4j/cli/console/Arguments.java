@@ -106,7 +106,8 @@ public final class Arguments {
   }
 
   /**
-   * Records a syntax error in an option's value. Only the first syntax error is recorded for each option.
+   * Records a syntax error in an option's value. Only the first syntax error is recorded for each
+   * option.
    */
   void refuse(String name, String fault) {
     if (refused.add(name)) {
@@ -115,7 +116,8 @@ public final class Arguments {
   }
 
   /**
-   * Returns whether {@link #refuse} has recorded a syntax error for the option. If so, any other errors for that option are follow-on errors.
+   * Returns whether {@link #refuse} has recorded a syntax error for the option. If so, any other
+   * errors for that option are follow-on errors.
    */
   public boolean isRefused(String name) {
     return refused.contains(name);
@@ -191,7 +193,8 @@ public final class Arguments {
   }
 
   /**
-   * Makes {@link #optional} and {@link #get} record an error for an invalid value and treat the option as unset, instead of throwing an exception.
+   * Makes {@link #optional} and {@link #get} record an error for an invalid value and treat the
+   * option as unset, instead of throwing an exception.
    */
   public void collectFaults() {
     collecting = true;

@@ -23,12 +23,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Defines and parses the options that specify a cluster's members, replicas and groups. The subcommands share these options. */
+/**
+ * Defines and parses the options that specify a cluster's members, replicas and groups. The
+ * subcommands share these options.
+ */
 public final class ClusterOptions {
 
   /**
-   * The maximum number of groups per invocation. The runtime image's heap limit is sized for
-   * this number.
+   * The maximum number of groups per invocation. The runtime image's heap limit is sized for this
+   * number.
    */
   public static final int MAX_GROUPS = 10_000;
 
@@ -80,7 +83,8 @@ public final class ClusterOptions {
   }
 
   /**
-   * Returns the distinct groups specified by {@code --group} and {@code --groups}, or the group "default" if no group is specified. Blocks while reading the groups file.
+   * Returns the distinct groups specified by {@code --group} and {@code --groups}, or the group
+   * "default" if no group is specified. Blocks while reading the groups file.
    */
   public static List<String> groups(Arguments arguments) throws UsageException {
     Optional<Path> file = arguments.optional("groups", PropertyValues::file);
@@ -127,7 +131,8 @@ public final class ClusterOptions {
   }
 
   /**
-   * Ignores {@code ELECTION_GROUP} if the option {@code groups} is set. The variable may merely be inherited, because {@code election run} sets it for the leader's program.
+   * Ignores {@code ELECTION_GROUP} if the option {@code groups} is set. The variable may merely be
+   * inherited, because {@code election run} sets it for the leader's program.
    */
   static void dropUnusedVariable(Arguments arguments) {
     if (arguments.has("groups") && arguments.source("group").name().equals("ELECTION_GROUP")) {
@@ -157,7 +162,8 @@ public final class ClusterOptions {
 
   private static ReplicaList replicaList(String text, TransportProvider transport) {
     try {
-      // Accept a trailing comma after a single entry. The comma may indicate a truncated list, but that is harmless here, because a client never bootstraps a cluster.
+      // Accept a trailing comma after a single entry. The comma may indicate a truncated list, but
+      // that is harmless here, because a client never bootstraps a cluster.
       ReplicaList list = ReplicaList.parse(String.join(",", WrittenList.entries(text)));
 
       if (list.entries().stream().allMatch(entry -> transport.addressFault(entry).isEmpty())) {

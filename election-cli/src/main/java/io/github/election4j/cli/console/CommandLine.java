@@ -13,7 +13,8 @@ public record CommandLine(
     List<Subcommand> subcommands, Terminal terminal, Map<String, String> environment) {
 
   /**
-   * Runs the command and returns its exit status. Before returning, waits for pending messages to be written to standard error. The wait times out quickly if standard error is not being read.
+   * Runs the command and returns its exit status. Before returning, waits for pending messages to
+   * be written to standard error. The wait times out quickly if standard error is not being read.
    */
   public int run(List<String> words) throws InterruptedException {
     int status = dispatch(words);

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 
 /**
  * Reads a file that contains one group name per line, or a single list of names. An ambiguous line
- * is rejected, because a misread name would create an unintended group, whose state would remain in the state directory.
+ * is rejected, because a misread name would create an unintended group, whose state would remain in
+ * the state directory.
  */
 final class GroupsFile {
 
@@ -25,7 +26,8 @@ final class GroupsFile {
   private static final String SEPARATOR = "[,;\t]";
 
   /**
-   * Matches the # that starts a comment. A # that directly follows a name is treated as part of the name, which makes the name invalid.
+   * Matches the # that starts a comment. A # that directly follows a name is treated as part of the
+   * name, which makes the name invalid.
    */
   private static final Pattern COMMENT = Pattern.compile("(?:^\"?|(?<=[\\s\\p{Z},;]))#");
 
@@ -51,9 +53,7 @@ final class GroupsFile {
 
   private GroupsFile() {}
 
-  /**
-   * Returns the group names in file order, including duplicates. Blocks while reading the file.
-   */
+  /** Returns the group names in file order, including duplicates. Blocks while reading the file. */
   static List<String> read(Source option, Path file, Consumer<String> warnings)
       throws UsageException {
     List<Row> rows = rows(TextFile.lines(option, file, EXPECTED));
@@ -119,9 +119,10 @@ final class GroupsFile {
   }
 
   /**
-   * Returns whether the rows form a table. In a table, a trailing separator marks an empty column, whereas in a list it means that the list continues on the next line. The rows form a table if they have a header,
-   * or if they look like a spreadsheet export: the same number of separators on each line, and no
-   * space after a separator.
+   * Returns whether the rows form a table. In a table, a trailing separator marks an empty column,
+   * whereas in a list it means that the list continues on the next line. The rows form a table if
+   * they have a header, or if they look like a spreadsheet export: the same number of separators on
+   * each line, and no space after a separator.
    */
   private static boolean isTable(List<Row> rows) {
     List<String> first = rows.getFirst().cells();

@@ -78,7 +78,8 @@ public final class Json {
   }
 
   /**
-   * Parses a JSON object without nested values, and returns the fields as strings, in input order. Null fields are omitted. Throws {@link IllegalArgumentException} for any other input.
+   * Parses a JSON object without nested values, and returns the fields as strings, in input order.
+   * Null fields are omitted. Throws {@link IllegalArgumentException} for any other input.
    */
   public static Map<String, String> readFlat(String line) {
     Map<String, String> values = new LinkedHashMap<>();

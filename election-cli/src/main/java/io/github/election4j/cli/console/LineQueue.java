@@ -59,7 +59,8 @@ public final class LineQueue {
    */
   public LineQueue(String name, OutputStream stream) {
     this.stream = stream;
-    // Start the thread eagerly, because the system may have run out of threads by the time the first line is added.
+    // Start the thread eagerly, because the system may have run out of threads by the time the
+    // first line is added.
     Thread.ofPlatform().daemon().name(name).start(this::writeAll);
   }
 

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.ResourceBundle;
 
 /**
- * Writes the library's warnings and the core module's INFO messages to standard error. INFO messages that merely duplicate an event are omitted: the core logs those messages to a child logger,
- * for which only warnings are enabled.
+ * Writes the library's warnings and the core module's INFO messages to standard error. INFO
+ * messages that merely duplicate an event are omitted: the core logs those messages to a child
+ * logger, for which only warnings are enabled.
  */
 public final class MessageLoggers extends System.LoggerFinder {
 

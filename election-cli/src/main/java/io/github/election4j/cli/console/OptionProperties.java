@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Adapts the options to the library's property parsers, and prefixes each error message with the location where the option was set.
+ * Adapts the options to the library's property parsers, and prefixes each error message with the
+ * location where the option was set.
  */
 record OptionProperties(Arguments arguments, Consumer<String> faults) implements PropertySource {
 

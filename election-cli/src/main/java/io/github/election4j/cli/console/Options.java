@@ -16,7 +16,8 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /**
- * Defines a subcommand's options and parses its command line. Options are written as {@code --name}, {@code --name VALUE} or {@code --name=VALUE}, in any order. Immutable.
+ * Defines a subcommand's options and parses its command line. Options are written as {@code
+ * --name}, {@code --name VALUE} or {@code --name=VALUE}, in any order. Immutable.
  */
 public record Options(List<Option> all, boolean takesWords, boolean takesProgram) {
 
@@ -40,7 +41,8 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
     }
 
     /**
-     * Creates the option for a setting. The option's help text consists of the description, the environment variable and the default value.
+     * Creates the option for a setting. The option's help text consists of the description, the
+     * environment variable and the default value.
      */
     static Option of(Setting setting, String description) {
       StringJoiner help = new StringJoiner("; ").add(description);
@@ -152,7 +154,8 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
   void warnOfUnreadVariables(Map<String, String> environment, Arguments arguments) {
     for (Option option : all) {
       String variable = "ELECTION_" + option.name.toUpperCase(Locale.ROOT).replace('-', '_');
-      // ELECTION_ID is exempt, because "election run" sets it for the leader's program, which may in turn invoke this command.
+      // ELECTION_ID is exempt, because "election run" sets it for the leader's program, which may
+      // in turn invoke this command.
       if (!environment.getOrDefault(variable, "").isBlank()
           && !variable.equals(option.variable)
           && !variable.equals("ELECTION_ID")

@@ -19,8 +19,9 @@ import java.util.regex.Pattern;
 
 /**
  * Reads options from a UTF-8 file in the format of {@link java.util.Properties}. The keys are the
- * option names without {@code --}. A flag (an option without a command-line value) takes the value {@code true} or {@code false}. An entry is rejected if {@code Properties} would parse it differently from what the
- * author probably intended.
+ * option names without {@code --}. A flag (an option without a command-line value) takes the value
+ * {@code true} or {@code false}. An entry is rejected if {@code Properties} would parse it
+ * differently from what the author probably intended.
  */
 public final class OptionsFile {
 
@@ -107,7 +108,8 @@ public final class OptionsFile {
               .formatted(source, before, option.repeatable() ? ", with commas" : ""));
       return;
     }
-    // An incorrect line continuation also affects the next entry, so report the error even if the current entry is overridden.
+    // An incorrect line continuation also affects the next entry, so report the error even if the
+    // current entry is overridden.
     Optional<String> fault = continuationFault(entry, option);
     if (arguments.has(key)) {
       fault.ifPresent(arguments::addFault);

@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
  * report mistakes.
  *
  * @param number the line on which the entry begins
- * @param parts the value, split into one string per line, with escapes intact but without the continuation backslashes
+ * @param parts the value, split into one string per line, with escapes intact but without the
+ *     continuation backslashes
  * @param blankAfterBackslash the number of the first line with white space after a continuation
  *     backslash, or 0 if there is no such line
  */
@@ -28,7 +29,8 @@ record PropertyLine(int number, String key, List<String> parts, int blankAfterBa
   private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(?:u(\\p{XDigit}{4})|(.))");
 
   /**
-   * The characters that may be escaped. A backslash before any other character is probably a Windows path separator.
+   * The characters that may be escaped. A backslash before any other character is probably a
+   * Windows path separator.
    */
   private static final String ESCAPED = "\\ =:#!;,/";
 
@@ -93,7 +95,8 @@ record PropertyLine(int number, String key, List<String> parts, int blankAfterBa
   }
 
   /**
-   * Returns the value with its line breaks preserved and each escape sequence replaced by the placeholder "x".
+   * Returns the value with its line breaks preserved and each escape sequence replaced by the
+   * placeholder "x".
    */
   String withoutEscapes() {
     return ESCAPE.matcher(String.join("\n", parts)).replaceAll("x");

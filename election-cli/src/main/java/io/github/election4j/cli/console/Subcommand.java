@@ -23,7 +23,8 @@ public abstract class Subcommand {
   private final Supplier<Options> options;
 
   /**
-   * Creates a subcommand. The options are built lazily, because most invocations need only one subcommand's options.
+   * Creates a subcommand. The options are built lazily, because most invocations need only one
+   * subcommand's options.
    */
   protected Subcommand(String name, String summary, String synopsis, Supplier<Options> options) {
     this.name = name;

@@ -32,7 +32,10 @@ public final class Table {
    */
   private static final char TOGETHER = '\u00a0';
 
-  /** Matches the start of a glossary-style line: a term, followed by two or more spaces before the description. */
+  /**
+   * Matches the start of a glossary-style line: a term, followed by two or more spaces before the
+   * description.
+   */
   private static final Pattern TERM = Pattern.compile(" *\\S+(?: \\S+)* {2,}(?=\\S)");
 
   /**

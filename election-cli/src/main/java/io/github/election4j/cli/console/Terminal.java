@@ -19,8 +19,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * Writes results to standard output and messages to standard error. Printing a result blocks while
  * the pipe is full, but printing a message never blocks. A running member must never block on
- * output, so members print through {@link #resultQueue}. Lines are lost if the reader has closed the stream.
- * Thread-safe.
+ * output, so members print through {@link #resultQueue}. Lines are lost if the reader has closed
+ * the stream. Thread-safe.
  */
 public final class Terminal {
 
@@ -94,7 +94,8 @@ public final class Terminal {
   }
 
   /**
-   * Returns the queue that writes to standard error. Callers use this queue to avoid mixing their lines with the output that the leader's program writes to standard output.
+   * Returns the queue that writes to standard error. Callers use this queue to avoid mixing their
+   * lines with the output that the leader's program writes to standard output.
    */
   public LineQueue messageQueue() {
     return messages;
@@ -114,7 +115,8 @@ public final class Terminal {
         new OutputStream() {
           @Override
           public void write(int oneByte) {
-            // Drop the carriage return that println() writes on Windows, because the queue would print that character as '?'.
+            // Drop the carriage return that println() writes on Windows, because the queue would
+            // print that character as '?'.
             if (oneByte != '\n' && oneByte != '\r') {
               line.write(oneByte);
             }

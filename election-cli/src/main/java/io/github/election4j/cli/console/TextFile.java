@@ -29,7 +29,8 @@ final class TextFile {
   private TextFile() {}
 
   /**
-   * Reads the lines of a file. Only CR and LF are treated as line terminators. Performs blocking file I/O.
+   * Reads the lines of a file. Only CR and LF are treated as line terminators. Performs blocking
+   * file I/O.
    */
   static List<String> lines(Source option, Path file, String expected) throws UsageException {
     String fault;

@@ -11,8 +11,9 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 
 /**
- * Formats and parses RFC 3339 timestamps in UTC with microsecond precision. A timestamp always has 27
- * characters, so timestamps sort correctly as strings. The JDK's formatters are avoided, because loading their classes takes longer than electing a leader.
+ * Formats and parses RFC 3339 timestamps in UTC with microsecond precision. A timestamp always has
+ * 27 characters, so timestamps sort correctly as strings. The JDK's formatters are avoided, because
+ * loading their classes takes longer than electing a leader.
  */
 public final class Timestamps {
 

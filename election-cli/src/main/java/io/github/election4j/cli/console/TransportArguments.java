@@ -28,13 +28,17 @@ public final class TransportArguments {
   private static final String SOCKET = "socket";
 
   /**
-   * The maximum number of providers to examine. The limit prevents an infinite loop if the service loader throws on every attempt.
+   * The maximum number of providers to examine. The limit prevents an infinite loop if the service
+   * loader throws on every attempt.
    */
   private static final int MAX_PROVIDERS = 100;
 
   private TransportArguments() {}
 
-  /** Adds the transport and TLS options. Every subcommand that connects to members needs these options. */
+  /**
+   * Adds the transport and TLS options. Every subcommand that connects to members needs these
+   * options.
+   */
   public static Options addTo(Options options) {
     return addNameTo(options).add(Settings.of(Setting.Kind.TLS));
   }
@@ -72,8 +76,8 @@ public final class TransportArguments {
   }
 
   /**
-   * Returns the custom transport over which status and admin requests are sent, or empty if the socket transport is
-   * selected.
+   * Returns the custom transport over which status and admin requests are sent, or empty if the
+   * socket transport is selected.
    */
   public static Optional<ByteTransport> forOperator(Arguments arguments, String group)
       throws UsageException {

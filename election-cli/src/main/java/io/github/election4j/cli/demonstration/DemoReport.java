@@ -25,13 +25,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Prints the demo's progress as JSON or as a human-readable timeline, and optionally records the events in a {@link Picture}.
+ * Prints the demo's progress as JSON or as a human-readable timeline, and optionally records the
+ * events in a {@link Picture}.
  */
 final class DemoReport {
 
   private static final int TIMELINE_INDENT = 16;
 
-  /** The maximum length of a bar in the chart, in characters. A member that leads all groups has a full-length bar. */
+  /**
+   * The maximum length of a bar in the chart, in characters. A member that leads all groups has a
+   * full-length bar.
+   */
   private static final int MAX_BAR_LENGTH = 60;
 
   private final Terminal terminal;
@@ -44,7 +48,8 @@ final class DemoReport {
   private String group = LocalCluster.GROUP;
 
   /**
-   * Creates a report. With a single group, the report prints a timeline. With several groups, it prints how many groups each member leads.
+   * Creates a report. With a single group, the report prints a timeline. With several groups, it
+   * prints how many groups each member leads.
    *
    * @param allEvents whether the timeline includes every event, instead of only the leader changes
    */

@@ -40,8 +40,8 @@ import java.util.stream.Stream;
 public final class DemoSubcommand extends Subcommand {
 
   /**
-   * How long to wait for a leader to be elected. The timeout includes JVM startup, which can take half a
-   * minute on an overloaded machine.
+   * How long to wait for a leader to be elected. The timeout includes JVM startup, which can take
+   * half a minute on an overloaded machine.
    */
   private static final Duration ELECTION_WAIT = Duration.ofSeconds(60);
 
@@ -49,11 +49,16 @@ public final class DemoSubcommand extends Subcommand {
   private static final Duration WAIT_PER_GROUP = Duration.ofMillis(100);
 
   /**
-   * The pause before each kill, equal to the maximum lease duration under the default timing. A member that has just restarted must assume that it granted such a lease before the restart, so without the pause it could delay the failover by up to that duration.
+   * The pause before each kill, equal to the maximum lease duration under the default timing. A
+   * member that has just restarted must assume that it granted such a lease before the restart, so
+   * without the pause it could delay the failover by up to that duration.
    */
   private static final Duration PAUSE_BEFORE_KILL = Duration.ofSeconds(2);
 
-  /** The maximum number of voters in a cluster of replicas. The leader keeps the number of voters odd. */
+  /**
+   * The maximum number of voters in a cluster of replicas. The leader keeps the number of voters
+   * odd.
+   */
   private static final int MAX_REPLICA_VOTERS = 5;
 
   private final Class<?> main;
@@ -146,11 +151,15 @@ public final class DemoSubcommand extends Subcommand {
   }
 
   /**
-   * The part of the demo that runs on one cluster. {@code kills} is the total number of leaders to kill across all clusters.
+   * The part of the demo that runs on one cluster. {@code kills} is the total number of leaders to
+   * kill across all clusters.
    */
   private record ClusterRun(Mode mode, LocalCluster cluster, DemoReport report, int kills) {
 
-    /** Starts the members and then repeatedly kills the leader. The kills are numbered from {@code first} to {@code last}. */
+    /**
+     * Starts the members and then repeatedly kills the leader. The kills are numbered from {@code
+     * first} to {@code last}.
+     */
     List<Kill> run(int first, int last) throws IOException, InterruptedException {
       startAll();
       List<Kill> done = new ArrayList<>();
@@ -171,7 +180,8 @@ public final class DemoSubcommand extends Subcommand {
     }
 
     /**
-     * Starts a replica in place of the killed replica, and waits until the cluster is back to its full number of voters, so that a majority survives the next kill.
+     * Starts a replica in place of the killed replica, and waits until the cluster is back to its
+     * full number of voters, so that a majority survives the next kill.
      */
     private void replace(String victim) throws IOException, InterruptedException {
       report.begin(Instant.now(), "A new replica replaces " + victim);
@@ -213,7 +223,8 @@ public final class DemoSubcommand extends Subcommand {
       Instant killedAt = Instant.now();
       report.begin(killedAt, title + ": " + victim + ", the leader of " + subject);
       cluster.kill(victim);
-      // Look up the leaderships again, because kill() has read the member's final events, which may contain a later term.
+      // Look up the leaderships again, because kill() has read the member's final events, which may
+      // contain a later term.
       List<Tenure> lost =
           led.stream()
               .map(known -> cluster.history(known.group()).lastTenureOf(victim).orElse(known))

@@ -90,7 +90,8 @@ record DemoSummary(List<Kill> kills, int lost) {
   }
 
   /**
-   * Describes a leader and its term. The term is omitted for replicas, because the column is too narrow for both an address and the large term numbers that replicas use.
+   * Describes a leader and its term. The term is omitted for replicas, because the column is too
+   * narrow for both an address and the large term numbers that replicas use.
    */
   private static String describe(Tenure tenure) {
     return tenure.leader() + (tenure.leader().contains(":") ? "" : ", term " + tenure.term());

@@ -15,7 +15,9 @@ enum Mode {
           + " so that a short pause of the leader does not interrupt its work."),
 
   /**
-   * Treats a refused connection as proof that the leader has died. This mode is safe in the demo, because only the kernel can refuse a loopback connection, and the members do not run a leader program.
+   * Treats a refused connection as proof that the leader has died. This mode is safe in the demo,
+   * because only the kernel can refuse a loopback connection, and the members do not run a leader
+   * program.
    */
   FAST(
       "fast",

@@ -27,7 +27,8 @@ public final class DrawSubcommand extends Subcommand {
   private static final int HEAD_BYTES = 256;
 
   /**
-   * A log file without any events. {@code fault} explains why the first non-blank line, if any, could not be parsed as an event.
+   * A log file without any events. {@code fault} explains why the first non-blank line, if any,
+   * could not be parsed as an event.
    */
   private record Eventless(String name, Optional<String> fault) {
 
@@ -96,7 +97,8 @@ public final class DrawSubcommand extends Subcommand {
         throw new UsageException(
             "'%s' is not a valid path; expected %s".formatted(file, noPath.getMessage()));
       } catch (IOException failed) {
-        // Add the path to the message, because the operating system omits the path when it reports an attempt to read a directory.
+        // Add the path to the message, because the operating system omits the path when it reports
+        // an attempt to read a directory.
         throw Files.isDirectory(Path.of(file))
             ? new IOException(file + " is a directory; expected a file", failed)
             : failed;
@@ -106,7 +108,9 @@ public final class DrawSubcommand extends Subcommand {
   }
 
   /**
-   * Reads a log into the picture. Returns empty if the log contains at least one event, and an {@link Eventless} record otherwise. Throws if no events were found because the log has an unsupported encoding.
+   * Reads a log into the picture. Returns empty if the log contains at least one event, and an
+   * {@link Eventless} record otherwise. Throws if no events were found because the log has an
+   * unsupported encoding.
    */
   private static Optional<Eventless> readEvents(String name, InputStream in, Picture picture)
       throws IOException {

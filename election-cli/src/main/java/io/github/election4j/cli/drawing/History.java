@@ -45,12 +45,14 @@ record History(
   record Stretch(long from, long to, Look look) implements Timed {}
 
   /**
-   * A marker for an event on the timeline. {@code processEnded} is true if the member stopped or was killed.
+   * A marker for an event on the timeline. {@code processEnded} is true if the member stopped or
+   * was killed.
    */
   record Mark(long to, String text, boolean processEnded) implements Timed {}
 
   /**
-   * A period in which a leader was active. {@code leaseOver} is the latest possible expiry time of the leader's lease.
+   * A period in which a leader was active. {@code leaseOver} is the latest possible expiry time of
+   * the leader's lease.
    */
   record Tenure(String leader, long term, long from, long to, OptionalLong lease, long leaseOver)
       implements Timed {}
@@ -60,18 +62,21 @@ record History(
   record Term(long number, long from, long to) implements Timed {}
 
   /**
-   * An arrow that represents a vote, or a follower's lease grant to the leader. The arrowhead is drawn at the time when the vote or grant was received.
+   * An arrow that represents a vote, or a follower's lease grant to the leader. The arrowhead is
+   * drawn at the time when the vote or grant was received.
    */
   record Arrow(boolean vote, String giver, String receiver, long requested, long to, String text)
       implements Timed {}
 
   /**
-   * A section of the history that is drawn as a separate diagram. {@code first} is the time of the section's first event.
+   * A section of the history that is drawn as a separate diagram. {@code first} is the time of the
+   * section's first event.
    */
   record Scene(long from, long to, long first, String title) {}
 
   /**
-   * The appearance of a {@link Stretch}. The CSS class name is the constant's name in lower case with hyphens.
+   * The appearance of a {@link Stretch}. The CSS class name is the constant's name in lower case
+   * with hyphens.
    */
   enum Look {
     FOLLOWER("follower"),
@@ -250,7 +255,8 @@ record History(
     }
 
     /**
-     * Ends the tenure of a leader that never reported losing leadership. The tenure is assumed to have ended when another member began to campaign, or at {@code now} if no member campaigned.
+     * Ends the tenure of a leader that never reported losing leadership. The tenure is assumed to
+     * have ended when another member began to campaign, or at {@code now} if no member campaigned.
      */
     private void endUnreported(String leader, long now) {
       long firstCampaign =
@@ -270,8 +276,8 @@ record History(
     }
 
     /**
-     * Returns the event's lease duration in microseconds, or empty if the value in the log is missing or
-     * invalid.
+     * Returns the event's lease duration in microseconds, or empty if the value in the log is
+     * missing or invalid.
      */
     private static OptionalLong lease(EventLine line) {
       String text = line.details().getOrDefault("lease", "");
@@ -295,7 +301,8 @@ record History(
     }
 
     /**
-     * Adds an arrow for a voter's first lease grant to a leader. A voter grants the lease on receiving that leader's first heartbeat.
+     * Adds an arrow for a voter's first lease grant to a leader. A voter grants the lease on
+     * receiving that leader's first heartbeat.
      */
     private void takePromise(long at, EventLine line) {
       String member = line.member();
@@ -381,7 +388,8 @@ record History(
     private boolean gone;
 
     /**
-     * Records that the member's process has started. If the previous process did not report that it stopped, the interval since the member's last event is drawn as "no events".
+     * Records that the member's process has started. If the previous process did not report that it
+     * stopped, the interval since the member's last event is drawn as "no events".
      */
     void start(long at) {
       if (!look.equals(Optional.of(Look.SILENT))) {
@@ -392,7 +400,8 @@ record History(
     }
 
     /**
-     * Changes the appearance of the lane. Events that arrive after the process has exited do not change the appearance, because they were merely delayed.
+     * Changes the appearance of the lane. Events that arrive after the process has exited do not
+     * change the appearance, because they were merely delayed.
      */
     void become(Look next, long at) {
       lastEvent = at;

@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Chooses which groups to draw. Each member needs a lane (a row of the timeline), and groups
- * are accepted in order until the lanes run out. A group that does not fit completely is omitted, because a partial drawing could show the group as leaderless when it actually had a leader. Not
+ * Chooses which groups to draw. Each member needs a lane (a row of the timeline), and groups are
+ * accepted in order until the lanes run out. A group that does not fit completely is omitted,
+ * because a partial drawing could show the group as leaderless when it actually had a leader. Not
  * thread-safe.
  */
 final class Lanes {
@@ -31,7 +32,8 @@ final class Lanes {
    * Assigns a lane to a member. If the lanes are exhausted, the most recently added group is left
    * out. If there is only one group, that group keeps its first {@link #MAX_LANES} members instead.
    *
-   * @return the group that was left out as a result of this call (possibly {@code group} itself), or empty if no group was displaced
+   * @return the group that was left out as a result of this call (possibly {@code group} itself),
+   *     or empty if no group was displaced
    */
   Optional<String> add(String group, String member) {
     if (!drawn.containsKey(group) && !leftOut.isEmpty()) {

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Writes the timeline either as an HTML page with layouts for wide and narrow screens, or as a single SVG drawing that can be
- * embedded in other pages.
+ * Writes the timeline either as an HTML page with layouts for wide and narrow screens, or as a
+ * single SVG drawing that can be embedded in other pages.
  */
 final class Page {
 

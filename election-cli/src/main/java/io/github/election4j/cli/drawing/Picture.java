@@ -71,7 +71,8 @@ public final class Picture {
   private Instant cut = Instant.MIN;
 
   /**
-   * An entry in the history of a group. The timestamp comes from the clock of the process that wrote the entry.
+   * An entry in the history of a group. The timestamp comes from the clock of the process that
+   * wrote the entry.
    */
   sealed interface Entry {
 
@@ -82,15 +83,20 @@ public final class Picture {
 
   record MemberEvent(Instant at, String group, EventLine line) implements Entry {}
 
-  /** Records that a member's process was killed. The demo writes this entry, because a killed member cannot report its own death. */
+  /**
+   * Records that a member's process was killed. The demo writes this entry, because a killed member
+   * cannot report its own death.
+   */
   record Killed(Instant at, String group, String member) implements Entry {}
 
   record Act(Instant at, String group, String title) implements Entry {}
 
   /**
-   * Reads the output of {@code run --json} or {@code demo --json}. Lines that are not events are counted and skipped.
+   * Reads the output of {@code run --json} or {@code demo --json}. Lines that are not events are
+   * counted and skipped.
    *
-   * @return an error message with the line number and reason for the first invalid line, or empty if all lines are valid
+   * @return an error message with the line number and reason for the first invalid line, or empty
+   *     if all lines are valid
    */
   Optional<String> read(InputStream in) throws IOException {
     InputStream buffered = new BufferedInputStream(in);
@@ -131,7 +137,8 @@ public final class Picture {
   }
 
   /**
-   * Adds the event that {@code line} contains. Any surrounding text added by a logging system is ignored.
+   * Adds the event that {@code line} contains. Any surrounding text added by a logging system is
+   * ignored.
    */
   public void takeLine(String line) {
     tryLine(line);
@@ -149,7 +156,8 @@ public final class Picture {
       if (event.contains("\"event\":\"demo-")) {
         takeFromDemo(event);
       } else if (!event.contains("\"event\":\"command-") || !event.contains("\"member\":\"")) {
-        // A "command-" event is skipped, because it duplicates the adjacent "program-" event under a legacy name.
+        // A "command-" event is skipped, because it duplicates the adjacent "program-" event under
+        // a legacy name.
         take(EventLine.fromJson(event));
       }
       return Optional.empty();
@@ -172,7 +180,8 @@ public final class Picture {
     String text = escaped < 0 ? line : Json.readString('"' + line.substring(escaped));
     int begin = Math.max(0, text.indexOf(BEGIN));
     int end = text.lastIndexOf('}') + 1;
-    // If a second event follows on the same line, include both events in the result, so that the line is reported as invalid instead of the second event being silently lost.
+    // If a second event follows on the same line, include both events in the result, so that the
+    // line is reported as invalid instead of the second event being silently lost.
     return text.substring(begin, end > begin && text.indexOf('{', end) < 0 ? end : text.length());
   }
 
@@ -205,7 +214,8 @@ public final class Picture {
 
   private void takeFromDemo(String line) {
     if (line.contains("\"event\":\"demo-finished\"")) {
-      // Check only the start and end of the line, because Json.readFlat() cannot parse the nested JSON in a "demo-finished" event.
+      // Check only the start and end of the line, because Json.readFlat() cannot parse the nested
+      // JSON in a "demo-finished" event.
       if (!line.startsWith(BEGIN) || !line.endsWith("}")) {
         throw new IllegalArgumentException("expected an object");
       }
@@ -238,7 +248,9 @@ public final class Picture {
     if (lanes.isLeftOut(entry.group())) {
       return;
     }
-    // Drop an entry that is older than the cut-off time, because the other members' entries from that period have already been dropped. This applies even if omitting a group has since freed space.
+    // Drop an entry that is older than the cut-off time, because the other members' entries from
+    // that period have already been dropped. This applies even if omitting a group has since freed
+    // space.
     if (entry.at().isBefore(cut)) {
       tooMany++;
       return;

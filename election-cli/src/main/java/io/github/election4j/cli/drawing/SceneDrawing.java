@@ -7,7 +7,8 @@ package io.github.election4j.cli.drawing;
 import java.util.List;
 
 /**
- * Draws one section of the timeline, with a row for each member and arrows for votes and lease grants.
+ * Draws one section of the timeline, with a row for each member and arrows for votes and lease
+ * grants.
  */
 final class SceneDrawing {
 
@@ -71,7 +72,9 @@ final class SceneDrawing {
     return TOP + members.indexOf(member) * LANE_HEIGHT + 12;
   }
 
-  /** Converts a time to an x coordinate. Times outside the scene are clamped to the scene's edges. */
+  /**
+   * Converts a time to an x coordinate. Times outside the scene are clamped to the scene's edges.
+   */
   private double x(long at) {
     double part = (double) (at - scene.from()) / (scene.to() - scene.from());
     return gutter + Math.clamp(part, 0.0, 1.0) * (right - gutter);
@@ -149,7 +152,8 @@ final class SceneDrawing {
   }
 
   /**
-   * Draws a lease. A bar covers the period in which heartbeats renew the lease, and a triangle covers the time from the last renewal until expiry.
+   * Draws a lease. A bar covers the period in which heartbeats renew the lease, and a triangle
+   * covers the time from the last renewal until expiry.
    */
   private void drawLease(History.Tenure tenure, double top) {
     if (tenure.lease().isEmpty()) {
@@ -179,7 +183,8 @@ final class SceneDrawing {
     }
 
     /**
-     * Draws the first label in {@code texts} that fits. The label is centered at {@code middle}, but may be moved sideways by up to {@code shift} to make it fit.
+     * Draws the first label in {@code texts} that fits. The label is centered at {@code middle},
+     * but may be moved sideways by up to {@code shift} to make it fit.
      */
     void put(double middle, double shift, String... texts) {
       for (String text : texts) {

@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The types of event that {@code election run} prints. Scripts depend on the printed names, so these names must not change.
+ * The types of event that {@code election run} prints. Scripts depend on the printed names, so
+ * these names must not change.
  */
 public enum EventKind {
   STARTED,
@@ -43,7 +44,8 @@ public enum EventKind {
   }
 
   /**
-   * Returns whether events of this kind must be printed even if the output queue is full, because programs that read the output act on these events.
+   * Returns whether events of this kind must be printed even if the output queue is full, because
+   * programs that read the output act on these events.
    */
   public boolean isNeverDropped() {
     return this == LEADERSHIP_GAINED || this == LEADERSHIP_LOST || this == STOPPED;

@@ -14,7 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A member event in the form in which {@code election run} prints it for other programs to read. */
+/**
+ * A member event in the form in which {@code election run} prints it for other programs to read.
+ */
 public record EventLine(
     Instant at,
     String member,
@@ -35,14 +37,19 @@ public record EventLine(
     return new EventLine(at, member, group, kind, term, leader, role, others);
   }
 
-  /** Returns an {@code EVENTS_LEFT_OUT} event that stands in for {@code count} dropped events, of which this event is the first. */
+  /**
+   * Returns an {@code EVENTS_LEFT_OUT} event that stands in for {@code count} dropped events, of
+   * which this event is the first.
+   */
   public EventLine leftOut(long count) {
     Map<String, String> details = Map.of("count", Long.toString(count));
     return new EventLine(at, member, group, EventKind.EVENTS_LEFT_OUT, term, leader, role, details);
   }
 
   /**
-   * Returns the event as JSON. For backward compatibility, the {@code member} field is duplicated as {@code node}, and an event that has been renamed is followed by a second line with the old event name.
+   * Returns the event as JSON. For backward compatibility, the {@code member} field is duplicated
+   * as {@code node}, and an event that has been renamed is followed by a second line with the old
+   * event name.
    */
   public String toJson() {
     String line = toJson(kind.word());

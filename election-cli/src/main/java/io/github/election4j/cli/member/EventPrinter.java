@@ -31,9 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/**
- * Prints a member's events, one per line. Printing never blocks on a slow reader. Thread-safe.
- */
+/** Prints a member's events, one per line. Printing never blocks on a slow reader. Thread-safe. */
 final class EventPrinter implements ElectionListener {
 
   private final String group;
@@ -47,7 +45,8 @@ final class EventPrinter implements ElectionListener {
   private final ReentrantLock lock = new ReentrantLock();
 
   /**
-   * Supplies the member's id, which may change while the member runs. A replica's id is not known until the replica has started, so earlier events are buffered in {@code held}.
+   * Supplies the member's id, which may change while the member runs. A replica's id is not known
+   * until the replica has started, so earlier events are buffered in {@code held}.
    */
   private Optional<Supplier<String>> member = Optional.empty();
 
@@ -56,7 +55,8 @@ final class EventPrinter implements ElectionListener {
   private Optional<String> leader = Optional.empty();
 
   /**
-   * Creates a printer. If {@code suffix} is present, events are printed as text, with the suffix after the member's id. Otherwise events are printed as JSON.
+   * Creates a printer. If {@code suffix} is present, events are printed as text, with the suffix
+   * after the member's id. Otherwise events are printed as JSON.
    */
   EventPrinter(String group, Optional<String> suffix, LineQueue lines, ElectionSettings settings) {
     this.group = group;
@@ -78,14 +78,16 @@ final class EventPrinter implements ElectionListener {
   }
 
   /**
-   * Sets the supplier of the member's current {@link Timing}. Until this method is called, event lines report the configured lease duration.
+   * Sets the supplier of the member's current {@link Timing}. Until this method is called, event
+   * lines report the configured lease duration.
    */
   void useTimingOf(Supplier<Timing> member) {
     inForce = member;
   }
 
   /**
-   * Returns the current lease duration, or empty if leaders are configured to become active as soon as they are elected, in which case there is no exclusive lease.
+   * Returns the current lease duration, or empty if leaders are configured to become active as soon
+   * as they are elected, in which case there is no exclusive lease.
    */
   private Optional<Duration> lease() {
     double stretch =
@@ -186,7 +188,8 @@ final class EventPrinter implements ElectionListener {
   }
 
   /**
-   * Returns a future that completes when the member's last event has been queued. If the member has failed, the future's value describes the failure.
+   * Returns a future that completes when the member's last event has been queued. If the member has
+   * failed, the future's value describes the failure.
    */
   CompletableFuture<Optional<String>> stopped() {
     return stopped;

@@ -53,14 +53,16 @@ public final class RunOptions {
   private static final Duration DEFAULT_GRACE = Duration.ofSeconds(5);
 
   /**
-   * Parses {@code --grace}. The value has an upper bound, because the task grace period and the close timeout are derived from the value, and the library limits both.
+   * Parses {@code --grace}. The value has an upper bound, because the task grace period and the
+   * close timeout are derived from the value, and the library limits both.
    */
   private static final Function<String, Duration> GRACE =
       PropertyValues.duration(
           Duration.ofNanos(1), Duration.ofMinutes(15), "1us to 15m, such as 5s");
 
   /**
-   * How long the supervisor may take, after sending SIGKILL, to report that all processes have exited.
+   * How long the supervisor may take, after sending SIGKILL, to report that all processes have
+   * exited.
    */
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(1);
 
@@ -142,7 +144,10 @@ public final class RunOptions {
   }
 
   /**
-   * Returns the default {@code replica-staleness} when the replica list is a DNS name, derived from the JVM's DNS cache properties. The library's own default must allow for those properties being set too late to take effect. This command can trust the properties, because it never sets them after JVM startup.
+   * Returns the default {@code replica-staleness} when the replica list is a DNS name, derived from
+   * the JVM's DNS cache properties. The library's own default must allow for those properties being
+   * set too late to take effect. This command can trust the properties, because it never sets them
+   * after JVM startup.
    */
   private static Optional<Duration> defaultStaleness(Arguments arguments) {
     if (arguments.has("replica-staleness") || !hasNameThatLags(arguments)) {
@@ -171,8 +176,10 @@ public final class RunOptions {
   }
 
   /**
-   * Adds an error if the rejected value of {@code --state} is an existing directory. Preview releases 1 and 2 accepted some values that are now rejected, and used them as literal paths. Such a directory
-   * may therefore contain the member's votes, which would be lost if the user corrected the path without moving the directory.
+   * Adds an error if the rejected value of {@code --state} is an existing directory. Preview
+   * releases 1 and 2 accepted some values that are now rejected, and used them as literal paths.
+   * Such a directory may therefore contain the member's votes, which would be lost if the user
+   * corrected the path without moving the directory.
    */
   private static void nameExistingState(Arguments arguments) {
     for (String value : arguments.values("state")) {
@@ -230,7 +237,8 @@ public final class RunOptions {
   }
 
   /**
-   * A stub engine that never starts a member. The stub makes a dry run possible, because the builder validates all settings before calling the engine.
+   * A stub engine that never starts a member. The stub makes a dry run possible, because the
+   * builder validates all settings before calling the engine.
    */
   private static final class NoEngine implements ElectionEngine {
 
@@ -258,8 +266,8 @@ public final class RunOptions {
   }
 
   /**
-   * Performs the same validation as starting a member, and returns a table with the value and source of each
-   * option. Does not start a member.
+   * Performs the same validation as starting a member, and returns a table with the value and
+   * source of each option. Does not start a member.
    */
   static String check(Arguments arguments, Map<String, ElectionBuilder> members)
       throws UsageException {
@@ -316,7 +324,10 @@ public final class RunOptions {
         .equals(engine.replicas.map(ReplicaList::staleness));
   }
 
-  /** Returns each option's effective value, keyed by option name. These values are displayed for options that the user has not set. */
+  /**
+   * Returns each option's effective value, keyed by option name. These values are displayed for
+   * options that the user has not set.
+   */
   private static Map<String, String> valuesInForce(
       Arguments arguments, int groups, ElectionBuilder builder, NoEngine engine) {
     Map<String, String> values = new HashMap<>();
@@ -353,7 +364,8 @@ public final class RunOptions {
   }
 
   /**
-   * Returns where a library setting was specified, or empty if the command has no option for the setting.
+   * Returns where a library setting was specified, or empty if the command has no option for the
+   * setting.
    */
   private static Optional<Arguments.Source> source(String key, Arguments arguments) {
     String option =

@@ -86,7 +86,8 @@ public final class RunSubcommand extends Subcommand {
     }
     Optional<String> id = arguments.optional("id", PropertyValues::name);
     boolean json = arguments.has("json");
-    // If a program is run, print text events to standard error, so that the events do not mix with the program's output.
+    // If a program is run, print text events to standard error, so that the events do not mix with
+    // the program's output.
     LineQueue lines = plan.isPresent() && !json ? terminal.messageQueue() : terminal.resultQueue();
     Map<String, EventPrinter> printers = new LinkedHashMap<>();
     members.forEach(
@@ -109,7 +110,8 @@ public final class RunSubcommand extends Subcommand {
   }
 
   /**
-   * Exits when standard input is closed. If standard input is a pipe from the parent process, this makes the member exit when the parent dies.
+   * Exits when standard input is closed. If standard input is a pipe from the parent process, this
+   * makes the member exit when the parent dies.
    */
   private static void exitOnEndOfInput() {
     try {
@@ -134,7 +136,8 @@ public final class RunSubcommand extends Subcommand {
     private static final long LAST_EVENT_SECONDS = 2;
 
     /**
-     * How long the shutdown hook waits for the member to finish starting. Startup can be slow if, for example, the disk is unresponsive.
+     * How long the shutdown hook waits for the member to finish starting. Startup can be slow if,
+     * for example, the disk is unresponsive.
      */
     private static final long START_SECONDS = 5;
 
@@ -186,7 +189,9 @@ public final class RunSubcommand extends Subcommand {
     }
 
     /**
-     * Warns if the state directory contains state for other groups but not for any of the requested groups. This usually indicates a mistyped group name, which would create a separate group whose fencing tokens start at 1.
+     * Warns if the state directory contains state for other groups but not for any of the requested
+     * groups. This usually indicates a mistyped group name, which would create a separate group
+     * whose fencing tokens start at 1.
      */
     private void warnOfNewGroups() throws UsageException {
       Path state = arguments.required("state", PropertyValues::directory);
@@ -242,7 +247,8 @@ public final class RunSubcommand extends Subcommand {
     }
 
     /**
-     * Waits for the remaining output to be written. The wait has a short timeout, so that the process exits even if nobody reads the output.
+     * Waits for the remaining output to be written. The wait has a short timeout, so that the
+     * process exits even if nobody reads the output.
      */
     private void flushOutput() {
       try {

@@ -47,7 +47,8 @@ import java.util.stream.Stream;
 
 /**
  * Queries the members of a group and sends them admin commands. A member's {@code --allow-admin}
- * option determines whether the member accepts those commands. Copies of a client share the original client's connections, so only the original needs to be closed.
+ * option determines whether the member accepts those commands. Copies of a client share the
+ * original client's connections, so only the original needs to be closed.
  */
 record Client(
     List<Member> members,
@@ -69,7 +70,9 @@ record Client(
   private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * While searching for the leader, each request waits for {@code 1/SEARCH_SHARE} of the client's timeout if that is longer than {@link #SEARCH_TIMEOUT}. As a result, increasing {@code --timeout} also allows more time to find the leader.
+   * While searching for the leader, each request waits for {@code 1/SEARCH_SHARE} of the client's
+   * timeout if that is longer than {@link #SEARCH_TIMEOUT}. As a result, increasing {@code
+   * --timeout} also allows more time to find the leader.
    */
   private static final int SEARCH_SHARE = 8;
 
@@ -106,7 +109,9 @@ record Client(
   static Client of(List<Member> members, Arguments arguments, int defaultSeconds, int tlsSeconds)
       throws UsageException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
-    // A program that "election run" starts inherits ELECTION_GROUP, but may query other clusters. So if the group comes from that variable and the members come from the command line, the client retries with the group "default" when a member rejects the inherited group.
+    // A program that "election run" starts inherits ELECTION_GROUP, but may query other clusters.
+    // So if the group comes from that variable and the members come from the command line, the
+    // client retries with the group "default" when a member rejects the inherited group.
     boolean guessed =
         arguments.source("group").name().equals("ELECTION_GROUP")
             && arguments
@@ -132,15 +137,16 @@ record Client(
   }
 
   /**
-   * Returns the members to query. For replicas, each call performs a new, blocking lookup of the replica list.
+   * Returns the members to query. For replicas, each call performs a new, blocking lookup of the
+   * replica list.
    */
   List<Member> listed() {
     return replicas.map(Replicas::lookUp).orElse(members);
   }
 
   /**
-   * Explains why a member did not reply. The suggested remedy refers to {@code --replicas} or {@code
-   * --member}, whichever was used.
+   * Explains why a member did not reply. The suggested remedy refers to {@code --replicas} or
+   * {@code --member}, whichever was used.
    */
   NoAnswer explain(IOException failure) {
     return NoAnswer.of(failure, replicas.isPresent());
@@ -279,7 +285,8 @@ record Client(
   record NoAnswer(String reason, Optional<String> remedy, boolean refusal) {
 
     /**
-     * The maximum number of nested causes to examine. The limit is needed because an exception's cause chain may contain a cycle.
+     * The maximum number of nested causes to examine. The limit is needed because an exception's
+     * cause chain may contain a cycle.
      */
     private static final int MAX_CAUSES = 8;
 

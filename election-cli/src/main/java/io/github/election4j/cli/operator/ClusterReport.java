@@ -53,8 +53,9 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
     MemberAnswer send(Member member, Client client) throws InterruptedException;
 
     /**
-     * Returns a query that remembers unreachable members, so that a command that covers many groups waits for each unreachable member only once. A refused request is not remembered, because the refusal may
-     * apply to a single group.
+     * Returns a query that remembers unreachable members, so that a command that covers many groups
+     * waits for each unreachable member only once. A refused request is not remembered, because the
+     * refusal may apply to a single group.
      */
     default Query skippingUnreachable() {
       Map<Member, MemberAnswer> unreachable = new ConcurrentHashMap<>();
@@ -72,7 +73,8 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Queries all members in parallel. If {@code peers} is true, each member is also asked for its peer report ({@link PeersReply}). Blocks until each member has replied or timed out.
+   * Queries all members in parallel. If {@code peers} is true, each member is also asked for its
+   * peer report ({@link PeersReply}). Blocks until each member has replied or timed out.
    */
   static ClusterReport query(Client client, boolean peers) throws InterruptedException {
     return query(client, peers ? MemberAnswer::queryWithPeers : MemberAnswer::query);
@@ -88,19 +90,22 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Queries the client's members and any additional members discovered in the replies. Each member is also asked for its peer report ({@link PeersReply}).
+   * Queries the client's members and any additional members discovered in the replies. Each member
+   * is also asked for its peer report ({@link PeersReply}).
    */
   static ClusterReport survey(Client client) throws InterruptedException {
     return survey(client, (member, to) -> MemberAnswer.queryWithPeers(member, to).timedAgain(to));
   }
 
   /**
-   * Applies {@code query} to the client's members and to any additional members discovered in the replies.
+   * Applies {@code query} to the client's members and to any additional members discovered in the
+   * replies.
    */
   static ClusterReport survey(Client client, Query query) throws InterruptedException {
     Map<String, MemberAnswer> answers = new LinkedHashMap<>();
     List<Member> next = client.members();
-    // Replies from newly discovered members may reveal more members. MAX_ROUNDS ends the loop even if the cluster
+    // Replies from newly discovered members may reveal more members. MAX_ROUNDS ends the loop even
+    // if the cluster
     // keeps growing.
     for (int round = 0; round < MAX_ROUNDS && !next.isEmpty(); round++) {
       Map<String, Member> found = new LinkedHashMap<>();
@@ -134,7 +139,8 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Returns the leader that is confirmed by a majority of the voters. If several leaders are confirmed, returns the leader with the highest term.
+   * Returns the leader that is confirmed by a majority of the voters. If several leaders are
+   * confirmed, returns the leader with the highest term.
    */
   Optional<Claim> leader() {
     return claims().stream()
@@ -154,8 +160,8 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Returns the ids of the members that recognize {@code claimant} as the leader in the claimed term. Voters
-   * whose votes the claimant ignores are excluded.
+   * Returns the ids of the members that recognize {@code claimant} as the leader in the claimed
+   * term. Voters whose votes the claimant ignores are excluded.
    */
   private Set<String> agreeing(MemberAnswer claimant, StatusReply claim) {
     return replies().stream()
@@ -171,8 +177,8 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Returns whether every member has rejected the client's group name or certificate, in which case retrying
-   * cannot help.
+   * Returns whether every member has rejected the client's group name or certificate, in which case
+   * retrying cannot help.
    */
   boolean isRefusedByAll() {
     return answers.stream()
@@ -180,7 +186,9 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Returns the member to which admin commands are sent. A member that reports itself as the leader is preferred. Otherwise the leader reported by other members is returned. If the replies disagree, the reply with the highest term is used.
+   * Returns the member to which admin commands are sent. A member that reports itself as the leader
+   * is preferred. Otherwise the leader reported by other members is returned. If the replies
+   * disagree, the reply with the highest term is used.
    */
   Optional<Member> namedLeader() {
     List<Member> queried = answers.stream().map(MemberAnswer::member).toList();
@@ -194,9 +202,9 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
   }
 
   /**
-   * Returns {@code members} plus any other members in {@code configuration}. For a member that is in
-   * both lists, the address in {@code members} is used, because that address is reachable from this
-   * machine.
+   * Returns {@code members} plus any other members in {@code configuration}. For a member that is
+   * in both lists, the address in {@code members} is used, because that address is reachable from
+   * this machine.
    */
   static List<Member> known(List<Member> members, Configuration configuration) {
     List<Member> known = new ArrayList<>(members);
@@ -283,7 +291,9 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
         .forEach(cells -> table.row(Arrays.copyOfRange(cells, first, cells.length)));
     List<String> remarks = new ArrayList<>();
     remedies().forEach((remedy, ids) -> remarks.add(ids + ": " + remedy));
-    // If there is a leader, print only the problems that the leader reports, plus any member's self-diagnosis. Otherwise print the problems that every member reports, to explain why there is no leader.
+    // If there is a leader, print only the problems that the leader reports, plus any member's
+    // self-diagnosis. Otherwise print the problems that every member reports, to explain why there
+    // is no leader.
     Optional<String> leader = leader().map(claim -> claim.claim().sender().id());
     for (MemberAnswer answer : answers) {
       if (leader.map(answer.member().id()::equals).orElse(true)

@@ -21,8 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The connections that one invocation of the command opens to the members. There is one connection per member, shared by all groups.
- * Thread-safe.
+ * The connections that one invocation of the command opens to the members. There is one connection
+ * per member, shared by all groups. Thread-safe.
  */
 final class Connections {
 
@@ -31,7 +31,8 @@ final class Connections {
   private final Map<Member, OperatorConnection> open = new ConcurrentHashMap<>();
 
   /**
-   * Creates an empty connection pool. If a {@code custom} transport is given, that transport is used instead of sockets and manages its own connections.
+   * Creates an empty connection pool. If a {@code custom} transport is given, that transport is
+   * used instead of sockets and manages its own connections.
    */
   Connections(Optional<ByteTransport> custom, Optional<SocketTls> tls) {
     this.custom = custom;
@@ -56,8 +57,8 @@ final class Connections {
   }
 
   /**
-   * Closes all connections except those to the given members. The set of replicas changes
-   * over time, so a long {@code status --watch} would otherwise accumulate connections. Must not be
+   * Closes all connections except those to the given members. The set of replicas changes over
+   * time, so a long {@code status --watch} would otherwise accumulate connections. Must not be
    * called during a request.
    */
   void keepOnly(List<Member> members) {

@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A status report for many groups. For each member, the report counts the groups in which the member is the leader, is a follower, has no known leader or does not reply. The report also lists the groups that have problems.
+ * A status report for many groups. For each member, the report counts the groups in which the
+ * member is the leader, is a follower, has no known leader or does not reply. The report also lists
+ * the groups that have problems.
  */
 final class GroupsReport {
 
@@ -149,7 +151,10 @@ final class GroupsReport {
             .formatted(without.size(), groups.size(), firstOf(withoutAddress));
   }
 
-  /** Merges identical messages from different groups. Returns one line per distinct message, prefixed with the affected groups. */
+  /**
+   * Merges identical messages from different groups. Returns one line per distinct message,
+   * prefixed with the affected groups.
+   */
   private List<String> merged(Function<Group, List<String>> sentences) {
     Map<String, List<String>> groupsBySentence = new LinkedHashMap<>();
     groups.forEach(

@@ -74,7 +74,9 @@ final class HandOverAttempt {
   }
 
   /**
-   * Polls until the next leader is active. Polling is needed because an election may take longer than the former leader's close timeout, after which the former leader stops waiting for a successor.
+   * Polls until the next leader is active. Polling is needed because an election may take longer
+   * than the former leader's close timeout, after which the former leader stops waiting for a
+   * successor.
    */
   private Answer awaitNext(StatusReply former, Answer unfinished) throws InterruptedException {
     Client all =

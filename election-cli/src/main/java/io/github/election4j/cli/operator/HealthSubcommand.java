@@ -82,8 +82,9 @@ public final class HealthSubcommand extends Subcommand {
   private record Verdict(boolean healthy, String text) {}
 
   /**
-   * The conditions that a probe checks in addition to liveness: that the member has a known leader, that the member's vote is counted in elections, or both. If {@code orStalled} is true, the probe also
-   * succeeds for a stalled replica, which will not become ready by waiting.
+   * The conditions that a probe checks in addition to liveness: that the member has a known leader,
+   * that the member's vote is counted in elections, or both. If {@code orStalled} is true, the
+   * probe also succeeds for a stalled replica, which will not become ready by waiting.
    */
   private record Requirement(boolean leader, boolean vote, boolean orStalled) {
 
@@ -174,7 +175,9 @@ public final class HealthSubcommand extends Subcommand {
   }
 
   /**
-   * Requests the member's diagnosis within the remaining time. The diagnosis describes a problem, such as why the member has no leader, and is available only to callers that are allowed to send admin commands.
+   * Requests the member's diagnosis within the remaining time. The diagnosis describes a problem,
+   * such as why the member has no leader, and is available only to callers that are allowed to send
+   * admin commands.
    */
   private static Optional<String> diagnose(MemberAnswer answer, Client client, long startNanos)
       throws InterruptedException {

@@ -41,7 +41,8 @@ final class ManyGroups {
   private static final String NOT_TRIED = "not-tried";
 
   /**
-   * After this many consecutive timeouts, the remaining groups are skipped. That many timeouts probably have a common cause, such as a new member that is not running.
+   * After this many consecutive timeouts, the remaining groups are skipped. That many timeouts
+   * probably have a common cause, such as a new member that is not running.
    */
   private static final int MAX_TIMEOUTS = 6;
 
@@ -67,8 +68,8 @@ final class ManyGroups {
   }
 
   /**
-   * Returns a client that omits the unreachable members, because each unreachable member would otherwise cause
-   * a timeout in every group.
+   * Returns a client that omits the unreachable members, because each unreachable member would
+   * otherwise cause a timeout in every group.
    */
   private static Client withoutUnreachable(Client client) throws InterruptedException {
     ClusterReport report = client.queryAll();

@@ -31,7 +31,9 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * The result of querying one member. A successful result contains the member's status and optionally its peer report, which describes the member's view of the other members. A failed result contains the reason for the failure.
+ * The result of querying one member. A successful result contains the member's status and
+ * optionally its peer report, which describes the member's view of the other members. A failed
+ * result contains the reason for the failure.
  */
 record MemberAnswer(
     Member member,
@@ -82,8 +84,8 @@ record MemberAnswer(
   }
 
   /**
-   * Repeats the status request and keeps the shortest round-trip time, because the first round trip includes
-   * connecting, the TLS handshake and class loading. Blocks during the requests.
+   * Repeats the status request and keeps the shortest round-trip time, because the first round trip
+   * includes connecting, the TLS handshake and class loading. Blocks during the requests.
    */
   MemberAnswer timedAgain(Client client) throws InterruptedException {
     Duration shortest = roundTrip;
@@ -108,7 +110,9 @@ record MemberAnswer(
   }
 
   /**
-   * Requests the member's peer report, and returns a copy of this result that includes the report. The report is available only if the member accepts this client's admin commands. Blocks during the request.
+   * Requests the member's peer report, and returns a copy of this result that includes the report.
+   * The report is available only if the member accepts this client's admin commands. Blocks during
+   * the request.
    */
   MemberAnswer withPeers(Client client) throws InterruptedException {
     try {
@@ -145,7 +149,9 @@ record MemberAnswer(
   }
 
   /**
-   * Returns whether this member's peer report shows that the peer {@code id} has been reached and has no problems. A member's own id counts as reached. Always returns false if the peer report was not received.
+   * Returns whether this member's peer report shows that the peer {@code id} has been reached and
+   * has no problems. A member's own id counts as reached. Always returns false if the peer report
+   * was not received.
    */
   boolean hasHeardFrom(String id) {
     return (peers.isPresent() && member.id().equals(id))
@@ -155,7 +161,8 @@ record MemberAnswer(
   }
 
   /**
-   * Returns the problem that this member reports for the peer {@code id}. Returns empty if there is no problem, or if the peer report was not received.
+   * Returns the problem that this member reports for the peer {@code id}. Returns empty if there is
+   * no problem, or if the peer report was not received.
    */
   Optional<String> troubleWith(String id) {
     return reports().stream()
@@ -165,7 +172,8 @@ record MemberAnswer(
   }
 
   /**
-   * Returns whether the member is configured as a voter but cannot vote because its state directory has been replaced. Such a member reports its role as observer.
+   * Returns whether the member is configured as a voter but cannot vote because its state directory
+   * has been replaced. Such a member reports its role as observer.
    */
   boolean hasLostVote() {
     return status
@@ -230,21 +238,25 @@ record MemberAnswer(
   }
 
   /**
-   * Returns whether the member's eligibility is unknown because the peer report, which contains the eligibility, was not received. Always false for an active leader, which is known to be eligible.
+   * Returns whether the member's eligibility is unknown because the peer report, which contains the
+   * eligibility, was not received. Always false for an active leader, which is known to be
+   * eligible.
    */
   boolean hidesEligibility() {
     return peers.isEmpty() && status.filter(reply -> !reply.active()).isPresent();
   }
 
   /**
-   * Returns whether the member is known to be eligible. Members that run preview release 1 or 2 are treated as eligible, because those releases do not report eligibility.
+   * Returns whether the member is known to be eligible. Members that run preview release 1 or 2 are
+   * treated as eligible, because those releases do not report eligibility.
    */
   boolean isEligible() {
     return status.isPresent() && !hidesEligibility() && !isIneligible();
   }
 
   /**
-   * Returns the reasons why the member is not eligible. The list is empty if the member is eligible, or if its peer report was not received.
+   * Returns the reasons why the member is not eligible. The list is empty if the member is
+   * eligible, or if its peer report was not received.
    */
   private List<String> ineligible() {
     return report().ineligibility();
@@ -263,7 +275,8 @@ record MemberAnswer(
   }
 
   /**
-   * Returns a message for each warning that the member reports. The list is empty if there are no warnings, or if the peer report was not received.
+   * Returns a message for each warning that the member reports. The list is empty if there are no
+   * warnings, or if the peer report was not received.
    */
   List<String> cautions() {
     return report().cautions().stream()
@@ -298,7 +311,8 @@ record MemberAnswer(
   }
 
   /**
-   * Returns the reason for refusing the messages that {@code counter} counts. Request counters and reply counters share the same reasons.
+   * Returns the reason for refusing the messages that {@code counter} counts. Request counters and
+   * reply counters share the same reasons.
    */
   private String explainRefusal(String counter) {
     return switch (counter.replaceFirst(REFUSED + "(replies-)?", "")) {
@@ -322,7 +336,8 @@ record MemberAnswer(
   }
 
   /**
-   * Describes the member's current lease duration and election timeout. Returns empty if the member has not reported those values.
+   * Describes the member's current lease duration and election timeout. Returns empty if the member
+   * has not reported those values.
    */
   Optional<String> times() {
     return report()
@@ -337,7 +352,8 @@ record MemberAnswer(
   }
 
   /**
-   * Describes the member's role. The description omits values that change constantly, such as the remaining lease time.
+   * Describes the member's role. The description omits values that change constantly, such as the
+   * remaining lease time.
    */
   String describeRole() {
     if (status.isEmpty()) {
@@ -375,7 +391,8 @@ record MemberAnswer(
       return new Object[] {member.id(), member.address(), describeRole()};
     }
     StatusReply reply = status.get();
-    // A sole voter's lease never expires. The reply encodes an unlimited lease as the maximum value.
+    // A sole voter's lease never expires. The reply encodes an unlimited lease as the maximum
+    // value.
     long lease = reply.leaseRemainingNanos();
     String left = lease < WireLimits.MAX_PROMISE_NANOS ? millis(lease) : "unlimited";
     return new Object[] {

@@ -31,31 +31,34 @@ import java.util.stream.Stream;
 
 /**
  * Sends a membership change to the current leader, and to each later leader, until the change is
- * complete. The {@link Removal} of a healthy voter is requested only when the leader can complete the removal immediately. If the removal nevertheless fails, the request is withdrawn.
+ * complete. The {@link Removal} of a healthy voter is requested only when the leader can complete
+ * the removal immediately. If the removal nevertheless fails, the request is withdrawn.
  */
 final class MembersChange {
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
-  /**
-   * How often the leader's configuration is polled while the change is in progress.
-   */
+  /** How often the leader's configuration is polled while the change is in progress. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   /** A new attempt starts only if more than this much time remains before the deadline. */
   private static final Duration MIN_ATTEMPT_TIME = Duration.ofMillis(100);
 
-  /** An unfinished change is requested again only if more than this much time remains before the deadline. */
+  /**
+   * An unfinished change is requested again only if more than this much time remains before the
+   * deadline.
+   */
   private static final Duration MIN_REQUEST_TIMEOUT = Duration.ofSeconds(1);
 
   /**
-   * The maximum timeout for a single request. When the timeout expires, the client looks for the leader
-   * again.
+   * The maximum timeout for a single request. When the timeout expires, the client looks for the
+   * leader again.
    */
   private static final Duration MAX_REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
   /**
-   * The divisor for the last request's safety margin. That request's timeout is shortened by {@code 1/RESERVE} of the remaining time, so that the reply arrives before the deadline.
+   * The divisor for the last request's safety margin. That request's timeout is shortened by {@code
+   * 1/RESERVE} of the remaining time, so that the reply arrives before the deadline.
    */
   private static final int RESERVE = 10;
 
@@ -82,9 +85,12 @@ final class MembersChange {
    * The context of a change that is applied to many groups.
    *
    * @param rank assigns priorities to the requested members
-   * @param votes whether the member to replace is a voter in at least one group. If so, and the member is an observer in another group, an interrupted command is assumed to have demoted the member there
+   * @param votes whether the member to replace is a voter in at least one group. If so, and the
+   *     member is an observer in another group, an interrupted command is assumed to have demoted
+   *     the member there
    * @param refusals the reply of each leader that refuses admin commands from this machine, by
-   *     leader id. No further requests are sent to these leaders, because each refusal would be logged
+   *     leader id. No further requests are sent to these leaders, because each refusal would be
+   *     logged
    */
   record Batch(UnaryOperator<List<Member>> rank, boolean votes, Map<String, Answer> refusals) {}
 
@@ -99,13 +105,14 @@ final class MembersChange {
   private boolean allUnreachable;
 
   /**
-   * Whether the removal step is still pending when a member is replaced under the same id. Such a member is first removed and then added again.
+   * Whether the removal step is still pending when a member is replaced under the same id. Such a
+   * member is first removed and then added again.
    */
   private boolean removing;
 
   /**
-   * The healthy voters whose removal was postponed in the latest request, because other voters must be
-   * added or moved first.
+   * The healthy voters whose removal was postponed in the latest request, because other voters must
+   * be added or moved first.
    */
   private List<ConfigurationMember> postponed = List.of();
 
@@ -113,7 +120,8 @@ final class MembersChange {
   private List<ConfigurationMember> requested = List.of();
 
   /**
-   * Creates a change. If {@code batch} is empty, the leader's status is polled frequently and passed to {@code steps}.
+   * Creates a change. If {@code batch} is empty, the leader's status is polled frequently and
+   * passed to {@code steps}.
    */
   MembersChange(
       Client client, MembersEdit command, Optional<Batch> batch, Consumer<StatusReply> steps) {
@@ -135,7 +143,8 @@ final class MembersChange {
       answer = attemptUntilDecided();
     }
     if (!postponed.isEmpty() && (answer.isDone() || RETRYABLE.contains(answer.outcome()))) {
-      // The preparatory change (adding or moving voters) has failed, or has been undone by another operator, so the removal is still postponed.
+      // The preparatory change (adding or moving voters) has failed, or has been undone by another
+      // operator, so the removal is still postponed.
       answer =
           new Answer(
               answer.isDone() ? NOT_FINISHED : answer.outcome(),
@@ -151,7 +160,8 @@ final class MembersChange {
   }
 
   /**
-   * Withdraws an unfinished removal. A leader keeps working on a change until a newer change supersedes it, so this method sends a change that keeps all voters.
+   * Withdraws an unfinished removal. A leader keeps working on a change until a newer change
+   * supersedes it, so this method sends a change that keeps all voters.
    */
   private Answer withdraw(Answer failure) throws InterruptedException {
     Client withdrawing = client.with(client.members(), MAX_REQUEST_TIMEOUT);
@@ -167,7 +177,8 @@ final class MembersChange {
       if (leavers.isEmpty() && !removing) {
         return failure;
       }
-      // If a member that is being replaced under the same id has already been removed, add the member back now.
+      // If a member that is being replaced under the same id has already been removed, add the
+      // member back now.
       List<Member> members =
           leavers.isEmpty() ? command.from(current) : MembersEdit.membersOf(current);
       Answer answer =
@@ -202,7 +213,8 @@ final class MembersChange {
     deadlineNanos = System.nanoTime() + timeout.toNanos();
     client = client.with(client.members(), timeout);
     Answer answer = attempt();
-    // Stop early if little time remains, because the leader's last reply is more informative than a timeout error from one more request.
+    // Stop early if little time remains, because the leader's last reply is more informative than a
+    // timeout error from one more request.
     while (RETRYABLE.contains(answer.outcome())
         && !allUnreachable
         && remaining()
@@ -247,7 +259,8 @@ final class MembersChange {
   }
 
   /**
-   * Fills in the leader's address if it is missing. Members omit addresses when replying to remote clients, but a member on this machine may have included the address in its reply.
+   * Fills in the leader's address if it is missing. Members omit addresses when replying to remote
+   * clients, but a member on this machine may have included the address in its reply.
    */
   private static Member withAddress(Member leader, ClusterReport report) {
     return report.replies().stream()
@@ -330,9 +343,9 @@ final class MembersChange {
   }
 
   /**
-   * Returns whether the member being replaced under the same id is already a working voter, for example after an
-   * interrupted command. A member that has lost its disk reports a different configuration, or
-   * reports its role as observer.
+   * Returns whether the member being replaced under the same id is already a working voter, for
+   * example after an interrupted command. A member that has lost its disk reports a different
+   * configuration, or reports its role as observer.
    */
   private boolean hasItsVote(Member leader, Configuration current) throws InterruptedException {
     Member given = command.members().getFirst();
@@ -376,7 +389,8 @@ final class MembersChange {
 
   /**
    * Sends the request, unless this leader has already refused a request from this machine. A
-   * refusal is treated as success if the group already has the requested members. As a result, if the operator runs the command on each machine in turn, the last run reports success.
+   * refusal is treated as success if the group already has the requested members. As a result, if
+   * the operator runs the command on each machine in turn, the last run reports success.
    */
   private Answer executeUnlessRefused(
       Member leader,

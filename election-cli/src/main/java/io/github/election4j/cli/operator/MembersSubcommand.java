@@ -130,8 +130,8 @@ public final class MembersSubcommand extends Subcommand {
   }
 
   /**
-   * Parses the verb, such as {@code add} or {@code remove}. The verb is parsed first, because the validation of the other arguments depends on
-   * the verb.
+   * Parses the verb, such as {@code add} or {@code remove}. The verb is parsed first, because the
+   * validation of the other arguments depends on the verb.
    */
   private static Verb verb(List<String> words) throws UsageException {
     if (words.isEmpty()) {

@@ -25,13 +25,15 @@ final class Ranking {
   private final Map<String, Integer> explicit = new HashMap<>();
 
   /**
-   * Caches the priority assignment for each set of candidates, because priorities can only be computed for all groups at once.
+   * Caches the priority assignment for each set of candidates, because priorities can only be
+   * computed for all groups at once.
    */
   private final Map<List<Member>, Map<String, List<Member>>> assignments =
       new ConcurrentHashMap<>();
 
   /**
-   * Creates a ranking. {@code current} holds each group's current members, and omits groups for which no member replied.
+   * Creates a ranking. {@code current} holds each group's current members, and omits groups for
+   * which no member replied.
    */
   Ranking(List<String> groups, Map<String, List<Member>> current, MembersEdit command) {
     this.groups = groups;
@@ -61,7 +63,8 @@ final class Ranking {
 
   /**
    * Returns the member's priority if the operator appears to have chosen it. A configuration does
-   * not record where a priority came from, so a priority is considered explicit if it is the same in all groups and is neither the default nor a value that automatic ranking would assign.
+   * not record where a priority came from, so a priority is considered explicit if it is the same
+   * in all groups and is neither the default nor a value that automatic ranking would assign.
    */
   private Optional<Integer> explicitPriority(
       String id, Map<String, Integer> byGroup, Map<String, List<Member>> current) {

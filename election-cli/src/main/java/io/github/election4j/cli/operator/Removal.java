@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Determines which voters lose their vote in a membership change, and what would delay the removal of those voters. Delays matter because a leader keeps working on a request after the command has exited,
- * and could then remove a healthy voter at an unexpected time.
+ * Determines which voters lose their vote in a membership change, and what would delay the removal
+ * of those voters. Delays matter because a leader keeps working on a request after the command has
+ * exited, and could then remove a healthy voter at an unexpected time.
  */
 record Removal(Configuration current, List<Member> wanted) {
 
@@ -31,7 +32,9 @@ record Removal(Configuration current, List<Member> wanted) {
   }
 
   /**
-   * Returns the leaving voters that the leader can still reach. A voter whose address is being reassigned to another member is assumed to be down, even if the leader has not detected this yet.
+   * Returns the leaving voters that the leader can still reach. A voter whose address is being
+   * reassigned to another member is assumed to be down, even if the leader has not detected this
+   * yet.
    */
   List<ConfigurationMember> healthyLeavers(MemberAnswer leader) {
     return leavers().stream()
@@ -45,7 +48,9 @@ record Removal(Configuration current, List<Member> wanted) {
 
   /**
    * Returns the members for a preparatory change, which adds or moves voters before any healthy
-   * voter is removed. The result consists of the requested members plus the healthy voters that will be removed later. The result is empty if no healthy voter leaves, or if no voter is added or moved.
+   * voter is removed. The result consists of the requested members plus the healthy voters that
+   * will be removed later. The result is empty if no healthy voter leaves, or if no voter is added
+   * or moved.
    */
   Optional<List<Member>> preparation(MemberAnswer leader) {
     List<ConfigurationMember> kept = healthyLeavers(leader);

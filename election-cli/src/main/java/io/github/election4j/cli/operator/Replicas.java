@@ -34,7 +34,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Resolves the replicas that are specified on the command line to addresses. The methods block during lookups. */
+/**
+ * Resolves the replicas that are specified on the command line to addresses. The methods block
+ * during lookups.
+ */
 final class Replicas {
 
   /**
@@ -122,8 +125,8 @@ final class Replicas {
   }
 
   /**
-   * Returns the replicas, using the address family (IPv4 or IPv6) on which they listen. If a DNS name
-   * has both IPv4 and IPv6 addresses, the IPv4 addresses are used unless the replicas accept
+   * Returns the replicas, using the address family (IPv4 or IPv6) on which they listen. If a DNS
+   * name has both IPv4 and IPv6 addresses, the IPv4 addresses are used unless the replicas accept
    * connections only on their IPv6 addresses.
    */
   private static List<Member> inFamilyInUse(ReplicaList list) {
@@ -222,7 +225,9 @@ final class Replicas {
   }
 
   /**
-   * Returns the addresses in the replica list for a health probe. If the list consists of Kubernetes pods, the result is empty, because lookups by every pod's probes would put load on the API server. In that case the probe finds the local replica by the pod's host name.
+   * Returns the addresses in the replica list for a health probe. If the list consists of
+   * Kubernetes pods, the result is empty, because lookups by every pod's probes would put load on
+   * the API server. In that case the probe finds the local replica by the pod's host name.
    */
   private static List<Member> listedForProbe(ReplicaList list) {
     if (list.isPods()) {
@@ -237,8 +242,9 @@ final class Replicas {
   }
 
   /**
-   * Finds the address at which the replica on this machine replies. The result is usually the {@code likely} argument, but can be another local address if the replica has not yet switched to its listed address, or
-   * if the replica has switched and the DNS name no longer resolves.
+   * Finds the address at which the replica on this machine replies. The result is usually the
+   * {@code likely} argument, but can be another local address if the replica has not yet switched
+   * to its listed address, or if the replica has switched and the DNS name no longer resolves.
    */
   private static Member locate(Member likely, ReplicaList list, Arguments arguments)
       throws UsageException, InterruptedException {
@@ -271,7 +277,8 @@ final class Replicas {
   }
 
   /**
-   * Queries the client's members in order, and returns the first member that replies with the expected id. If no member does, returns the first member in the list.
+   * Queries the client's members in order, and returns the first member that replies with the
+   * expected id. If no member does, returns the first member in the list.
    */
   static Member firstAnswering(Client client) throws InterruptedException {
     for (Member candidate : client.members()) {
@@ -283,7 +290,8 @@ final class Replicas {
   }
 
   /**
-   * Fills in missing addresses from the replica ids. Members omit addresses when replying to remote clients, but a replica's id is usually the same as its address.
+   * Fills in missing addresses from the replica ids. Members omit addresses when replying to remote
+   * clients, but a replica's id is usually the same as its address.
    */
   static StatusReply withAddresses(StatusReply status) {
     return new StatusReply(

@@ -108,7 +108,8 @@ public final class StatusSubcommand extends Subcommand {
   }
 
   /**
-   * Implements {@code status --watch} by polling the members. Redraws a status page if the output is a terminal, and otherwise prints a line for each change.
+   * Implements {@code status --watch} by polling the members. Redraws a status page if the output
+   * is a terminal, and otherwise prints a line for each change.
    */
   private record StatusWatch(Client client, Duration every) {
 
@@ -150,8 +151,8 @@ public final class StatusSubcommand extends Subcommand {
     }
 
     /**
-     * Returns the members to poll next. The list includes members discovered in replies, so that polling
-     * continues even after the member given by the operator has died.
+     * Returns the members to poll next. The list includes members discovered in replies, so that
+     * polling continues even after the member given by the operator has died.
      */
     private List<Member> withFound(List<Member> targets, ClusterReport report) {
       List<Member> mentioned =
@@ -165,7 +166,8 @@ public final class StatusSubcommand extends Subcommand {
     }
 
     /**
-     * Returns a one-line status for each member, keyed by id, and a summary of the whole cluster, keyed by the empty string.
+     * Returns a one-line status for each member, keyed by id, and a summary of the whole cluster,
+     * keyed by the empty string.
      */
     private static Map<String, String> states(ClusterReport report) {
       Map<String, String> seen = new LinkedHashMap<>();

@@ -32,7 +32,8 @@ final class VoterCheck {
   private VoterCheck() {}
 
   /**
-   * Returns a message for each unmet requirement, or an empty list if the check passes. The messages omit term numbers, so that identical messages from many groups can be merged.
+   * Returns a message for each unmet requirement, or an empty list if the check passes. The
+   * messages omit term numbers, so that identical messages from many groups can be merged.
    *
    * @param given the members that the operator has specified
    */
@@ -94,8 +95,10 @@ final class VoterCheck {
   }
 
   /**
-   * Returns a message for each ineligible member if the leader has no eligible successor. By default, members do not report their eligibility to remote clients. If any member is known to be ineligible, members with unknown eligibility are assumed to be ineligible too, because an update
-   * that breaks one member is likely to break all members.
+   * Returns a message for each ineligible member if the leader has no eligible successor. By
+   * default, members do not report their eligibility to remote clients. If any member is known to
+   * be ineligible, members with unknown eligibility are assumed to be ineligible too, because an
+   * update that breaks one member is likely to break all members.
    */
   private static List<String> missingSuccessor(Configuration current, ClusterReport report) {
     List<MemberAnswer> candidates = candidates(current, report);
@@ -119,7 +122,9 @@ final class VoterCheck {
   }
 
   /**
-   * Returns the members that the configuration allows to lead, whether or not they are currently eligible. In a cluster of replicas, observers are included, because the leader can promote an observer to a voter.
+   * Returns the members that the configuration allows to lead, whether or not they are currently
+   * eligible. In a cluster of replicas, observers are included, because the leader can promote an
+   * observer to a voter.
    */
   private static List<MemberAnswer> candidates(Configuration current, ClusterReport report) {
     return current.members().stream()
@@ -129,8 +134,8 @@ final class VoterCheck {
   }
 
   /**
-   * Returns a warning for each way in which stopping a member can leave the group without a
-   * leader, even though the check passes.
+   * Returns a warning for each way in which stopping a member can leave the group without a leader,
+   * even though the check passes.
    */
   static List<String> cautions(ClusterReport report) {
     Optional<Configuration> current = report.leader().map(one -> one.claim().configuration());
@@ -151,7 +156,8 @@ final class VoterCheck {
               answer ->
                   answer.peers().isPresent()
                       && answer.status().filter(StatusReply::active).isPresent())) {
-        // The leader's peer report already contains this warning, so add the warning only if the peer report was not received.
+        // The leader's peer report already contains this warning, so add the warning only if the
+        // peer report was not received.
         cautions.add(
             "with fewer than %d voters, another crash can leave the cluster without a leader"
                 .formatted(REDUNDANT_VOTERS));
@@ -181,8 +187,8 @@ final class VoterCheck {
   }
 
   /**
-   * Formats each warning as a "Caution:" line. Each line ends with a line break, so that the {@link #verdict} can be
-   * appended.
+   * Formats each warning as a "Caution:" line. Each line ends with a line break, so that the {@link
+   * #verdict} can be appended.
    */
   static String cautionLines(List<String> cautions) {
     return cautions.stream()

@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 
 /**
  * A Linux control group (version 2) that contains all processes started by a program. The kernel
- * reports whether the group is empty, and can kill all processes in the group at once, including those owned by other users. Creating a control group requires permission, which systemd's {@code Delegate=yes} grants, for example.
+ * reports whether the group is empty, and can kill all processes in the group at once, including
+ * those owned by other users. Creating a control group requires permission, which systemd's {@code
+ * Delegate=yes} grants, for example.
  */
 public record ControlGroup(Path folder) {
 
@@ -50,8 +52,8 @@ public record ControlGroup(Path folder) {
   }
 
   /**
-   * Returns the directory of this process's control group. The cgroup hierarchy may be mounted in several
-   * places.
+   * Returns the directory of this process's control group. The cgroup hierarchy may be mounted in
+   * several places.
    */
   static Optional<Path> place(List<String> groups, List<String> mounts) {
     return groups.stream()
@@ -100,8 +102,8 @@ public record ControlGroup(Path folder) {
   }
 
   /**
-   * Moves a process into the group, so that any children that the process starts later also belong to the group. Returns false
-   * if the move is not permitted.
+   * Moves a process into the group, so that any children that the process starts later also belong
+   * to the group. Returns false if the move is not permitted.
    */
   boolean take(long pid) {
     return write(PROCESSES, Long.toString(pid));

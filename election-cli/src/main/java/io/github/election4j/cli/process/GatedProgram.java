@@ -23,13 +23,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A program that is started in two steps: the process is created first, and the program runs once {@link #go} is called. The
- * member and the supervisor therefore know the process id before the program runs. Between the two steps, the process is a waiting shell, which exits if its parent dies.
+ * A program that is started in two steps: the process is created first, and the program runs once
+ * {@link #go} is called. The member and the supervisor therefore know the process id before the
+ * program runs. Between the two steps, the process is a waiting shell, which exits if its parent
+ * dies.
  */
 public final class GatedProgram {
 
   /**
-   * The shell script that waits for a line on standard input. After reading the line, the script keeps the input pipe open on another descriptor, and runs the program with an empty standard input.
+   * The shell script that waits for a line on standard input. After reading the line, the script
+   * keeps the input pipe open on another descriptor, and runs the program with an empty standard
+   * input.
    */
   private static final String SCRIPT =
       """
@@ -64,13 +68,15 @@ public final class GatedProgram {
     this.gated = gated;
     relay = piped ? Optional.of(relay(output(process, host))) : Optional.empty();
     pipe = host.proc("").filter(proc -> gated).flatMap(proc -> InheritedPipe.of(process, proc));
-    // Create the control group before the program runs, so that all of the program's child processes belong to the group.
+    // Create the control group before the program runs, so that all of the program's child
+    // processes belong to the group.
     controlGroup = gated ? ControlGroup.with(process.pid()) : Optional.empty();
   }
 
   /**
    * Starts the process. On a system without a shell, such as Windows, the program runs immediately.
-   * If the program's output is redirected to a pipe, the output is copied to standard output line by line.
+   * If the program's output is redirected to a pipe, the output is copied to standard output line
+   * by line.
    */
   public static GatedProgram start(ProcessBuilder builder) throws IOException {
     return start(builder, HostSystem.CURRENT);
@@ -94,7 +100,8 @@ public final class GatedProgram {
   }
 
   /**
-   * Throws if the program is missing or not executable. Without this check, the shell's exit status would be the only indication of the problem.
+   * Throws if the program is missing or not executable. Without this check, the shell's exit status
+   * would be the only indication of the problem.
    */
   private static void requireProgram(String program, Map<String, String> environment)
       throws IOException {
@@ -157,7 +164,8 @@ public final class GatedProgram {
   }
 
   /**
-   * Waits for the program's remaining output to be copied. The wait times out quickly if standard output is not being read.
+   * Waits for the program's remaining output to be copied. The wait times out quickly if standard
+   * output is not being read.
    */
   public void awaitOutput() throws InterruptedException {
     if (relay.isPresent()) {
@@ -166,14 +174,16 @@ public final class GatedProgram {
   }
 
   /**
-   * Starts a thread that copies the program's output to standard output. The thread writes only complete lines, because event lines are written to the same stream.
+   * Starts a thread that copies the program's output to standard output. The thread writes only
+   * complete lines, because event lines are written to the same stream.
    */
   private static Thread relay(InputStream output) {
     return Thread.ofPlatform().daemon().name("output").start(() -> passOn(output));
   }
 
   /**
-   * Opens a second read end of the program's output pipe, if possible. Java closes the original read end when the process exits, even though child processes may still be writing.
+   * Opens a second read end of the program's output pipe, if possible. Java closes the original
+   * read end when the process exits, even though child processes may still be writing.
    */
   private static InputStream output(Process process, HostSystem host) {
     Optional<Path> descriptor = host.proc(process.pid() + "/fd/1");

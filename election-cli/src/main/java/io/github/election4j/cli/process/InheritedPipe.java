@@ -16,9 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Uses a pipe to detect when all of a program's processes have exited. This record holds the write end. The program and its children inherit the read end, but never read from it. When the last of these processes
- * exits, a write fails and {@code ended} completes. A process that closes its inherited
- * descriptors, as sudo does, is not detected.
+ * Uses a pipe to detect when all of a program's processes have exited. This record holds the write
+ * end. The program and its children inherit the read end, but never read from it. When the last of
+ * these processes exits, a write fails and {@code ended} completes. A process that closes its
+ * inherited descriptors, as sudo does, is not detected.
  */
 record InheritedPipe(Path proc, Path name, OutputStream end, CompletableFuture<Boolean> ended) {
 
@@ -29,7 +30,8 @@ record InheritedPipe(Path proc, Path name, OutputStream end, CompletableFuture<B
   static final int DESCRIPTOR = 9;
 
   /**
-   * Opens a second write end of the pipe to the process's standard input. Java closes the original write end when the process exits, even though child processes may still be running.
+   * Opens a second write end of the pipe to the process's standard input. Java closes the original
+   * write end when the process exits, even though child processes may still be running.
    */
   static Optional<InheritedPipe> of(Process process, Path proc) {
     Optional<Path> name = linkOf(descriptors(proc, process.pid()).resolve("0"));
@@ -47,7 +49,8 @@ record InheritedPipe(Path proc, Path name, OutputStream end, CompletableFuture<B
   }
 
   /**
-   * Starts the thread that watches the pipe. Call this method after the waiting shell in {@link GatedProgram} has been released or killed.
+   * Starts the thread that watches the pipe. Call this method after the waiting shell in {@link
+   * GatedProgram} has been released or killed.
    */
   void watch() {
     Thread.ofPlatform().daemon().name("inherited-pipe").start(this::fill);

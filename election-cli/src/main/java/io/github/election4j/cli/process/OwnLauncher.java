@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Builds the command line that starts one of this module's main classes in a new JVM, launched in the same way as the current JVM.
+ * Builds the command line that starts one of this module's main classes in a new JVM, launched in
+ * the same way as the current JVM.
  */
 public final class OwnLauncher {
 
@@ -54,7 +55,8 @@ public final class OwnLauncher {
   }
 
   /**
-   * Updates a child process's environment to restore the variables that the runtime image's launcher script renamed or dropped.
+   * Updates a child process's environment to restore the variables that the runtime image's
+   * launcher script renamed or dropped.
    */
   public static void restore(Map<String, String> environment) {
     for (String name : KEPT) {

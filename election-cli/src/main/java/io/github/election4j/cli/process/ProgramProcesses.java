@@ -112,7 +112,8 @@ public final class ProgramProcesses {
   }
 
   private boolean haveEnded() {
-    // List the descendants before signalling them, because a process's children cannot be found once the parent has exited.
+    // List the descendants before signalling them, because a process's children cannot be found
+    // once the parent has exited.
     Stream<ProcessHandle> roots =
         found.isEmpty() ? processes.apply(program).stream() : List.copyOf(found).stream();
     roots
@@ -173,7 +174,8 @@ public final class ProgramProcesses {
 
   /**
    * Returns whether the process is a zombie. On Linux, a zombie is recognized by its missing
-   * command line. On other systems, the command line is also missing for processes owned by other users, so a zombie is considered running until it is reaped.
+   * command line. On other systems, the command line is also missing for processes owned by other
+   * users, so a zombie is considered running until it is reaped.
    */
   private boolean isZombie(ProcessHandle process) {
     ProcessHandle.Info info = process.info();
@@ -280,7 +282,8 @@ public final class ProgramProcesses {
   }
 
   /**
-   * Returns whether {@code /proc} is mounted with {@code hidepid}. If there are several mounts, only the last mount's options apply.
+   * Returns whether {@code /proc} is mounted with {@code hidepid}. If there are several mounts,
+   * only the last mount's options apply.
    */
   static boolean mountHides(List<String> mounts) {
     return mounts.stream()

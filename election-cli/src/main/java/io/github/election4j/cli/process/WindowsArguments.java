@@ -29,7 +29,8 @@ final class WindowsArguments {
   }
 
   /**
-   * Quotes an argument according to the C runtime's rules: backslashes are doubled only when they precede a quote.
+   * Quotes an argument according to the C runtime's rules: backslashes are doubled only when they
+   * precede a quote.
    */
   private static String quote(String argument) {
     if (!argument.isEmpty() && argument.chars().noneMatch(c -> SPECIAL.indexOf(c) >= 0)) {

@@ -54,8 +54,9 @@ public final class LeaderProgram implements AutoCloseable {
   public record Plan(List<String> program, Duration grace, boolean restart, boolean replica) {}
 
   /**
-   * When the program exits by itself, the hand-over is delayed until at least this long after the program started. Without the delay, a program
-   * that exits immediately would cause a rapid series of hand-overs.
+   * When the program exits by itself, the hand-over is delayed until at least this long after the
+   * program started. Without the delay, a program that exits immediately would cause a rapid series
+   * of hand-overs.
    */
   private static final Duration MIN_TENURE = Duration.ofSeconds(1);
 
@@ -66,7 +67,8 @@ public final class LeaderProgram implements AutoCloseable {
   private static final int RENEWALS_PER_LEASE = 4;
 
   /**
-   * The timeout for resigning. The value is longer than the default lease, but is otherwise arbitrary.
+   * The timeout for resigning. The value is longer than the default lease, but is otherwise
+   * arbitrary.
    */
   private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(10);
 
@@ -82,7 +84,8 @@ public final class LeaderProgram implements AutoCloseable {
   private static final int STATUS_OF_KILLED = 137;
 
   /**
-   * The exit status of this process if the program cannot be stopped. This case has its own status because the member must not be restarted while the old program is still running.
+   * The exit status of this process if the program cannot be stopped. This case has its own status
+   * because the member must not be restarted while the old program is still running.
    */
   private static final int EXIT_PROGRAM_STUCK = 4;
 
@@ -131,7 +134,8 @@ public final class LeaderProgram implements AutoCloseable {
       throw new UsageException(
           "Cannot start the program's supervisor process: " + UsageException.describe(impossible));
     }
-    // This call also starts the executor's thread early, because the system may have run out of threads by the time the first instruction is sent.
+    // This call also starts the executor's thread early, because the system may have run out of
+    // threads by the time the first instruction is sent.
     instructions.execute(this::sendProgram);
     reader = Thread.ofPlatform().daemon().name("supervisor-reports").start(this::readReports);
     supervisor.onExit().thenRun(socket::close);
@@ -172,7 +176,9 @@ public final class LeaderProgram implements AutoCloseable {
     }
   }
 
-  /** One run of the program, from the {@code RUN} instruction until the program's exit is confirmed. */
+  /**
+   * One run of the program, from the {@code RUN} instruction until the program's exit is confirmed.
+   */
   private static final class Run {
     private final String group;
     private final String id;
@@ -210,7 +216,8 @@ public final class LeaderProgram implements AutoCloseable {
     try {
       member.whileLeader(
           leadership -> {
-            // A supervisor that is still starting may not read the RUN instruction until after the instruction's lease deadline has passed. In that case, retry with the renewed lease.
+            // A supervisor that is still starting may not read the RUN instruction until after the
+            // instruction's lease deadline has passed. In that case, retry with the renewed lease.
             Run run;
             do {
               run = new Run(group, id.get(), member, leadership);
@@ -269,8 +276,9 @@ public final class LeaderProgram implements AutoCloseable {
 
   /**
    * Returns the time until the next renewal is sent to the supervisor. The supervisor's deadline
-   * lags behind the lease by up to this time, which reduces how long the member can pause before the supervisor stops the program. A renewal is therefore sent at least once per configured heartbeat interval, even if
-   * the lease has been lengthened automatically.
+   * lags behind the lease by up to this time, which reduces how long the member can pause before
+   * the supervisor stops the program. A renewal is therefore sent at least once per configured
+   * heartbeat interval, even if the lease has been lengthened automatically.
    */
   static long untilRenewalNanos(Duration leaseLeft, Duration heartbeatInterval) {
     return Math.min(leaseLeft.toNanos() / RENEWALS_PER_LEASE, heartbeatInterval.toNanos());
@@ -278,7 +286,8 @@ public final class LeaderProgram implements AutoCloseable {
 
   private void start(Run run) {
     running.put(run.group, run);
-    // Check the flags after registering the run. onGone() sets the "gone" flag before reading the registered runs, so either onGone() or this method handles the run.
+    // Check the flags after registering the run. onGone() sets the "gone" flag before reading the
+    // registered runs, so either onGone() or this method handles the run.
     if (!gone && !closed) {
       instruct(Kind.RUN, run);
     } else if (running.remove(run.group, run)) {
@@ -289,8 +298,8 @@ public final class LeaderProgram implements AutoCloseable {
 
   /**
    * Instructs the supervisor to terminate the program. If no report arrives within the grace period
-   * plus {@link #OVERDUE}, the supervisor is assumed to be suspended or hung. In that case, this process kills the
-   * supervisor and terminates the program itself.
+   * plus {@link #OVERDUE}, the supervisor is assumed to be suspended or hung. In that case, this
+   * process kills the supervisor and terminates the program itself.
    */
   private void end(Run run) {
     if (run.over.isDone()) {
@@ -350,8 +359,8 @@ public final class LeaderProgram implements AutoCloseable {
   }
 
   /**
-   * Returns whether no other member can take over. In a cluster of replicas, even an observer can take over,
-   * because the leader promotes the observer to a voter.
+   * Returns whether no other member can take over. In a cluster of replicas, even an observer can
+   * take over, because the leader promotes the observer to a voter.
    */
   private boolean isAlone(Election member) {
     return member.status().members().stream()
@@ -361,7 +370,8 @@ public final class LeaderProgram implements AutoCloseable {
   }
 
   /**
-   * Makes the member ineligible for the duration of {@code pause}. An ineligible member hands over leadership and is skipped in elections, so the other members can try to run the program.
+   * Makes the member ineligible for the duration of {@code pause}. An ineligible member hands over
+   * leadership and is skipped in elections, so the other members can try to run the program.
    */
   private void stayOut(Run run, long status, Duration pause) {
     run.member.eligible(false);
@@ -443,8 +453,8 @@ public final class LeaderProgram implements AutoCloseable {
 
   /**
    * Terminates the programs whose supervisor has died. Returns false if a program may still be
-   * running, including when the supervisor never reported the program's process id. In that case the lease is
-   * not released.
+   * running, including when the supervisor never reported the program's process id. In that case
+   * the lease is not released.
    */
   private boolean endOrphans(List<Run> left) {
     long start = System.nanoTime();

@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sends the program and its arguments to the supervisor, at the start of the supervisor's standard input. The supervisor's command line is not used, because Windows would expand wildcards and
+ * Sends the program and its arguments to the supervisor, at the start of the supervisor's standard
+ * input. The supervisor's command line is not used, because Windows would expand wildcards and
  * remove quotes there.
  */
 final class ProgramArguments {

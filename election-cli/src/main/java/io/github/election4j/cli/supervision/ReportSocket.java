@@ -72,7 +72,10 @@ record ReportSocket(ServerSocketChannel server, Path path) implements Closeable 
     }
   }
 
-  /** Waits for the supervisor to connect, and then closes the server socket so that no other process can connect. */
+  /**
+   * Waits for the supervisor to connect, and then closes the server socket so that no other process
+   * can connect.
+   */
   InputStream accept() throws IOException {
     SocketChannel supervisor = server.accept();
     close();

@@ -6,12 +6,16 @@ package io.github.election4j.cli.supervision;
 
 import java.time.Duration;
 
-/** Computes how long a member remains ineligible in a group after the leader's program has failed on that member. */
+/**
+ * Computes how long a member remains ineligible in a group after the leader's program has failed on
+ * that member.
+ */
 final class RestartBackOff {
 
   /**
    * The first delay, which is long enough for the other members to try running the program. If the
-   * program keeps failing in a three-member cluster, the program is started 9 times in the first minute.
+   * program keeps failing in a three-member cluster, the program is started 9 times in the first
+   * minute.
    */
   private static final Duration FIRST = Duration.ofSeconds(10);
 
@@ -26,7 +30,8 @@ final class RestartBackOff {
   private static final Duration GOOD_RUN = Duration.ofMinutes(1);
 
   /**
-   * The most recent delay. The field is volatile, because successive runs of the program are handled by different threads.
+   * The most recent delay. The field is volatile, because successive runs of the program are
+   * handled by different threads.
    */
   private volatile Duration latest = Duration.ZERO;
 

@@ -28,9 +28,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Starts and stops one group's program according to the member's instructions. The program is also stopped if
- * the lease is not renewed in time, or if the member's process exits. Any thread may call {@link
- * #on}.
+ * Starts and stops one group's program according to the member's instructions. The program is also
+ * stopped if the lease is not renewed in time, or if the member's process exits. Any thread may
+ * call {@link #on}.
  *
  * <p>All of a member's {@code Supervision} instances run in one supervisor process. Instructions
  * arrive on standard input, which is closed when the member's process exits. Reports are sent
@@ -54,7 +54,8 @@ public final class Supervision {
   private static final long STUCK_POLL_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * How long the supervisor waits for the member after a termination signal. The member usually receives the same signal and stops the supervisor before this timeout expires.
+   * How long the supervisor waits for the member after a termination signal. The member usually
+   * receives the same signal and stops the supervisor before this timeout expires.
    */
   private static final Duration EXIT_TIMEOUT_AFTER_SIGNAL = Duration.ofSeconds(5);
 
@@ -162,7 +163,8 @@ public final class Supervision {
         end(MEMBER);
       }
       default -> {
-        // Other messages merely wake up this thread, which calls check() after processing the messages.
+        // Other messages merely wake up this thread, which calls check() after processing the
+        // messages.
       }
     }
   }
@@ -301,7 +303,8 @@ public final class Supervision {
   }
 
   /**
-   * Terminates the programs before the supervisor exits on a signal. The signal may have been sent to every process in the terminal, as with Ctrl-C.
+   * Terminates the programs before the supervisor exits on a signal. The signal may have been sent
+   * to every process in the terminal, as with Ctrl-C.
    */
   private static void endAfterSignal(Map<String, Supervision> groups, Thread main) {
     groups.values().forEach(group -> group.on(SupervisorMessage.of(Kind.SIGNALLED)));

@@ -11,11 +11,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * A message between a member and its supervisor process, which runs the leader's program. Some kinds of message are internal to the supervisor.
+ * A message between a member and its supervisor process, which runs the leader's program. Some
+ * kinds of message are internal to the supervisor.
  *
  * <p>The expiry time of a lease is sent as a value of {@link System#nanoTime}, because a relative
  * time would extend the lease by the time that the message spends in the pipe. Both processes run
- * the same JVM binary on the same host, and that JVM reads the system's monotonic clock, so {@code nanoTime} values from the two processes are comparable.
+ * the same JVM binary on the same host, and that JVM reads the system's monotonic clock, so {@code
+ * nanoTime} values from the two processes are comparable.
  */
 public record SupervisorMessage(Kind kind, String group, long term, long number, String text) {
 
@@ -35,7 +37,8 @@ public record SupervisorMessage(Kind kind, String group, long term, long number,
     RENEW,
     END,
     /**
-     * The program has started. {@code number} is the process id, and {@code text} is the program's control group, if any.
+     * The program has started. {@code number} is the process id, and {@code text} is the program's
+     * control group, if any.
      */
     STARTED,
     /**
@@ -51,11 +54,13 @@ public record SupervisorMessage(Kind kind, String group, long term, long number,
      */
     TOO_LATE,
     /**
-     * The program has exited by itself, and none of its child processes remains. {@code number} is the exit status.
+     * The program has exited by itself, and none of its child processes remains. {@code number} is
+     * the exit status.
      */
     ENDED_BY_ITSELF,
     /**
-     * The program and all its child processes were terminated. {@code number} is the program's exit status, and {@code text} is the reason.
+     * The program and all its child processes were terminated. {@code number} is the program's exit
+     * status, and {@code text} is the reason.
      */
     ENDED,
     /** Internal to the supervisor: a program may have exited. */

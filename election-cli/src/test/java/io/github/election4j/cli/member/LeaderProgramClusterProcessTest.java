@@ -147,8 +147,8 @@ class LeaderProgramClusterProcessTest {
   }
 
   /**
-   * Waits until the program of the member {@code leader} has recorded that it started. On a busy machine, another
-   * member may lead before the transfer takes effect.
+   * Waits until the program of the member {@code leader} has recorded that it started. On a busy
+   * machine, another member may lead before the transfer takes effect.
    */
   private Note awaitProgramOf(String leader, long after) throws Exception {
     return awaitProgram(

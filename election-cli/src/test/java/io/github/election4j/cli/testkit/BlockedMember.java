@@ -21,10 +21,11 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * An application in which all user code blocks: the task, the listener, the application's own
- * virtual threads, and the log. A separate platform thread, which is not blocked, records the member's state in a file.
+ * virtual threads, and the log. A separate platform thread, which is not blocked, records the
+ * member's state in a file.
  *
- * <p>This class is in a package that belongs to no module, so that a jlink image can run the class from the
- * class path.
+ * <p>This class is in a package that belongs to no module, so that a jlink image can run the class
+ * from the class path.
  */
 public final class BlockedMember {
 

@@ -21,10 +21,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * A process that fills its heap while a member runs. The member is either started by {@code election run} or embedded through the library API.
+ * A process that fills its heap while a member runs. The member is either started by {@code
+ * election run} or embedded through the library API.
  *
- * <p>This class is in a package that belongs to no module, so that a jlink image can run the class from the
- * class path.
+ * <p>This class is in a package that belongs to no module, so that a jlink image can run the class
+ * from the class path.
  */
 public final class FullHeap {
 

@@ -39,7 +39,9 @@ class CallerThreadTest {
   }
 
   @Test
-  @DisplayName("A caller's thread keeps its interrupt status if the status was already set before the library interrupted the task")
+  @DisplayName(
+      "A caller's thread keeps its interrupt status if the status was already set before the"
+          + " library interrupted the task")
   void foreignInterrupt() {
     Borrowed run = borrow();
     Thread.currentThread().interrupt();
@@ -79,7 +81,8 @@ class CallerThreadTest {
   }
 
   @Test
-  @DisplayName("Interrupting a task just as the task returns never leaves the caller's thread interrupted")
+  @DisplayName(
+      "Interrupting a task just as the task returns never leaves the caller's thread interrupted")
   void race() throws InterruptedException {
     BlockingQueue<Borrowed> runs = new LinkedTransferQueue<>();
     AtomicInteger taken = new AtomicInteger();

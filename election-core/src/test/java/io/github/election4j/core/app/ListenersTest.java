@@ -80,7 +80,9 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName("A listener receives every event in order, including the final event, and nothing after the final event")
+  @DisplayName(
+      "A listener receives every event in order, including the final event, and nothing after the"
+          + " final event")
   void inOrder() {
     List<ElectionEvent> events = terms(500);
     events.add(LAST);
@@ -129,7 +131,9 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName("A listener that has been removed does not receive further events, even if they are already queued")
+  @DisplayName(
+      "A listener that has been removed does not receive further events, even if they are already"
+          + " queued")
   void removed() {
     CountDownLatch release = new CountDownLatch(1);
     Recorder told = new Recorder();
@@ -165,7 +169,8 @@ class ListenersTest {
   }
 
   @Test
-  @DisplayName("A listener that is added after the final event is never called, and does not leak a thread")
+  @DisplayName(
+      "A listener that is added after the final event is never called, and does not leak a thread")
   void addedTooLate() {
     deliver(LAST);
     Recorder told = new Recorder();

@@ -103,7 +103,9 @@ class ObserversTest {
   }
 
   @Test
-  @DisplayName("An ElectionObserver receives all of its member's observations in order, and is closed after the final event")
+  @DisplayName(
+      "An ElectionObserver receives all of its member's observations in order, and is closed after"
+          + " the final event")
   void inOrder() {
     begin(observed);
     List<Observation> all = LongStream.range(0, 100).mapToObj(ObserversTest::write).toList();
@@ -183,7 +185,9 @@ class ObserversTest {
   }
 
   @Test
-  @DisplayName("An ElectionObserver can close the Election that it observes without a deadlock, and is closed afterwards")
+  @DisplayName(
+      "An ElectionObserver can close the Election that it observes without a deadlock, and is"
+          + " closed afterwards")
   void closesItsElection() {
     begin(
         election -> {

@@ -78,7 +78,9 @@ class CloseSequenceTest {
   }
 
   @Test
-  @DisplayName("A closing leader waits for its task to finish, then stops the state machine, and then closes the port")
+  @DisplayName(
+      "A closing leader waits for its task to finish, then stops the state machine, and then closes"
+          + " the port")
   void order() {
     close();
 

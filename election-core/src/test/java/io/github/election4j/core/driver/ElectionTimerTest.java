@@ -72,7 +72,9 @@ class ElectionTimerTest {
   }
 
   @Test
-  @DisplayName("An overdue election timer lets other pending work run once before firing, and reports how late it was")
+  @DisplayName(
+      "An overdue election timer lets other pending work run once before firing, and reports how"
+          + " late it was")
   void late() {
     timer.set(0);
     platform.pause(Duration.ofSeconds(1));
@@ -86,7 +88,9 @@ class ElectionTimerTest {
   }
 
   @Test
-  @DisplayName("The election timer does not report a delay if the deadline was already in the past when the timer was set")
+  @DisplayName(
+      "The election timer does not report a delay if the deadline was already in the past when the"
+          + " timer was set")
   void passed() {
     timer.set(-1_000 * MILLI);
     platform.elapse(Duration.ZERO);
@@ -137,7 +141,9 @@ class ElectionTimerTest {
   }
 
   @Test
-  @DisplayName("For a distant deadline, the election timer wakes up just after the last heartbeat is due, and again at the deadline")
+  @DisplayName(
+      "For a distant deadline, the election timer wakes up just after the last heartbeat is due,"
+          + " and again at the deadline")
   void checkTime() {
     long interval = 50 * MILLI;
     assertEquals(160 * MILLI, ElectionTimer.checkTime(199 * MILLI, 0, interval));

@@ -191,7 +191,9 @@ class JobTroublesTest {
   }
 
   @Test
-  @DisplayName("A new leader that finds 600 unfinished job runs limits its logging, and reports the last 100 runs in a single summary line")
+  @DisplayName(
+      "A new leader that finds 600 unfinished job runs limits its logging, and reports the last 100"
+          + " runs in a single summary line")
   void manyUnfinishedRuns() {
     AtomicInteger started = new AtomicInteger();
     for (int job = 0; job < 600; job++) {

@@ -122,7 +122,9 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("A task starts each time its member becomes leader, and is interrupted when the member loses leadership")
+  @DisplayName(
+      "A task starts each time its member becomes leader, and is interrupted when the member loses"
+          + " leadership")
   void eachTerm() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(patient("it"));
@@ -294,7 +296,9 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("If a task from an earlier term is still running after its grace period, a hand-over does not release the lease early")
+  @DisplayName(
+      "If a task from an earlier term is still running after its grace period, a hand-over does not"
+          + " release the lease early")
   void earlierTermOverran() {
     TestWork tasks = tasks(SHORT);
     tasks.work.whileLeader(stubborn());
@@ -367,7 +371,9 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("A task that overruns its grace period is reported once, even if no hand-over is waiting for the task")
+  @DisplayName(
+      "A task that overruns its grace period is reported once, even if no hand-over is waiting for"
+          + " the task")
   void overruns() {
     TestWork tasks = tasks(SHORT);
     tasks.work.whileLeader(stubborn());

@@ -133,7 +133,9 @@ class LeadershipLifecycleTest {
   }
 
   @Test
-  @DisplayName("Losing leadership interrupts the task passed to runIfLeader(), even if LeadershipGained was never emitted")
+  @DisplayName(
+      "Losing leadership interrupts the task passed to runIfLeader(), even if LeadershipGained was"
+          + " never emitted")
   void callWithoutGain() throws Exception {
     publish(leading(1));
     assertTrue(
@@ -149,7 +151,9 @@ class LeadershipLifecycleTest {
   }
 
   @Test
-  @DisplayName("runIfLeader() does not run its task if the member loses leadership just before the call is registered")
+  @DisplayName(
+      "runIfLeader() does not run its task if the member loses leadership just before the call is"
+          + " registered")
   void releaseBeforeCallIsRegistered() throws Exception {
     publish(leading(1));
     assertEquals(

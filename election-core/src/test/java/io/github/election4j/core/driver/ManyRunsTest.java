@@ -48,7 +48,9 @@ class ManyRunsTest {
 
   @ParameterizedTest(name = "in a hand-over: {0}")
   @ValueSource(booleans = {true, false})
-  @DisplayName("A leader that steps down while 2,000 jobs are running submits at most three tasks to its executor")
+  @DisplayName(
+      "A leader that steps down while 2,000 jobs are running submits at most three tasks to its"
+          + " executor")
   void executorWorkIsFlat(boolean handsOver) throws InterruptedException {
     CountDownLatch started = new CountDownLatch(RUNS);
     for (int job = 0; job < RUNS; job++) {
@@ -77,7 +79,9 @@ class ManyRunsTest {
   }
 
   @Test
-  @DisplayName("When leadership is lost, an interrupt() call that blocks for one task does not delay the interruption of the other tasks")
+  @DisplayName(
+      "When leadership is lost, an interrupt() call that blocks for one task does not delay the"
+          + " interruption of the other tasks")
   void blockedInterrupt() {
     Semaphore waiting = new Semaphore(0);
     CountDownLatch interrupted = new CountDownLatch(1);

@@ -61,7 +61,8 @@ class StretcherTest {
 
   @ParameterizedTest(name = "{0} ms")
   @ValueSource(longs = {60, 100, 3_600_000})
-  @DisplayName("A leader does not lengthen its timeouts if just one of two followers is slow or dead")
+  @DisplayName(
+      "A leader does not lengthen its timeouts if just one of two followers is slow or dead")
   void oneSlowFollower(long millis) {
     followers.getFirst().latency = Duration.ofMillis(millis);
 
@@ -72,7 +73,9 @@ class StretcherTest {
   }
 
   @Test
-  @DisplayName("A leader lengthens its timeouts before late replies make its lease expire, and shortens the timeouts when the delays stop")
+  @DisplayName(
+      "A leader lengthens its timeouts before late replies make its lease expire, and shortens the"
+          + " timeouts when the delays stop")
   void lateQuorum() {
     followers.forEach(follower -> follower.latency = Duration.ofMillis(55));
     pass(Duration.ofSeconds(1));
@@ -107,7 +110,8 @@ class StretcherTest {
   }
 
   @Test
-  @DisplayName("A new leader lengthens its timeouts if slow disks delayed the votes that elected it")
+  @DisplayName(
+      "A new leader lengthens its timeouts if slow disks delayed the votes that elected it")
   void slowFsync() {
     followers.forEach(follower -> follower.fsync = Duration.ofMillis(250));
 
@@ -120,7 +124,9 @@ class StretcherTest {
   }
 
   @Test
-  @DisplayName("In a process with many Election instances, a leader temporarily lengthens its timeouts as soon as a peer dies")
+  @DisplayName(
+      "In a process with many Election instances, a leader temporarily lengthens its timeouts as"
+          + " soon as a peer dies")
   void peerDies() {
     for (int election = 1; election < 100; election++) {
       leader.environment.delays().onElectionStarted();

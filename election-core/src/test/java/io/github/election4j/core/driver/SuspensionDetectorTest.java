@@ -50,7 +50,9 @@ class SuspensionDetectorTest {
   private final SuspensionDetector watch = new SuspensionDetector(clocks, 60 * MILLI);
 
   @Test
-  @DisplayName("A machine suspension is not reported as long as the wall clock and the monotonic clock advance by the same amount")
+  @DisplayName(
+      "A machine suspension is not reported as long as the wall clock and the monotonic clock"
+          + " advance by the same amount")
   void steady() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.pass(3_600_000);

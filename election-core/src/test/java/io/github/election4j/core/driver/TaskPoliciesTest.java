@@ -190,7 +190,9 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("If a task with OnFailure.resign() keeps failing on a cluster's only member, each failure doubles the member's back-off period")
+  @DisplayName(
+      "If a task with OnFailure.resign() keeps failing on a cluster's only member, each failure"
+          + " doubles the member's back-off period")
   void soleMemberBacksOff() {
     VirtualMember sole = startAndElect(1);
     Job job = failing();
@@ -206,7 +208,9 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("A task that throws after being interrupted is not counted as failed, and the member remains eligible to lead")
+  @DisplayName(
+      "A task that throws after being interrupted is not counted as failed, and the member remains"
+          + " eligible to lead")
   void failureAfterTheEnd() {
     VirtualMember leader = startAndElect(3);
     Job job = new Job();
@@ -241,7 +245,9 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("A cluster's only member becomes leader again even though one task is hanging, so that another task can run")
+  @DisplayName(
+      "A cluster's only member becomes leader again even though one task is hanging, so that"
+          + " another task can run")
   void soleMemberHangs() {
     VirtualMember sole = startAndElect(1);
     Job healthy = new Job();
@@ -256,7 +262,9 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("A member with a hanging task remains leader only while no other member is eligible, and retries the hand-over with back-off")
+  @DisplayName(
+      "A member with a hanging task remains leader only while no other member is eligible, and"
+          + " retries the hand-over with back-off")
   @SuppressWarnings("FutureReturnValueIgnored") // The test lets time pass instead.
   void lastResort() {
     VirtualMember first = startAndElect(3);
@@ -277,7 +285,9 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("A member with a hanging task becomes leader again once the last eligible member has left the cluster")
+  @DisplayName(
+      "A member with a hanging task becomes leader again once the last eligible member has left the"
+          + " cluster")
   @SuppressWarnings("FutureReturnValueIgnored") // The test lets time pass instead.
   void followerIsLastResort() {
     VirtualMember first = startAndElect(3);

@@ -27,7 +27,9 @@ class VirtualDiagnosisTest {
           Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList(), StartOptions.DEFAULTS);
 
   @Test
-  @DisplayName("A member does not log a warning while waiting for its peers to start, and does not report a problem once a quorum is running")
+  @DisplayName(
+      "A member does not log a warning while waiting for its peers to start, and does not report a"
+          + " problem once a quorum is running")
   void silentPeers() {
     List<String> warnings = new ArrayList<>();
     List.of("a", "b", "c").forEach(cluster::crash);

@@ -110,7 +110,9 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("While the logger is blocked, the log queue drops and counts lines instead of blocking its callers")
+  @DisplayName(
+      "While the logger is blocked, the log queue drops and counts lines instead of blocking its"
+          + " callers")
   void blocked() throws Exception {
     CountDownLatch read = new CountDownLatch(1);
     pipe.read = read;
@@ -154,7 +156,8 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("The log queue starts writing lines at a log level once that level is enabled at run time")
+  @DisplayName(
+      "The log queue starts writing lines at a log level once that level is enabled at run time")
   void wantedLater() {
     pipe.least = Level.WARNING;
     add(Level.INFO, "unwanted");
@@ -169,7 +172,9 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("The log queue caches which levels are enabled, so logging at a disabled level rarely calls the logger")
+  @DisplayName(
+      "The log queue caches which levels are enabled, so logging at a disabled level rarely calls"
+          + " the logger")
   void seldomAsked() {
     pipe.least = Level.WARNING;
     long begun = System.nanoTime();
@@ -237,7 +242,9 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("If 10,000 closing groups log the same warning, the log queue writes the warning once and the duplicate count at the final flush")
+  @DisplayName(
+      "If 10,000 closing groups log the same warning, the log queue writes the warning once and the"
+          + " duplicate count at the final flush")
   void manyGroups() {
     pipe.least = Level.INFO;
     for (int group = 0; group < 10_000; group++) {
@@ -257,7 +264,9 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("If two groups log the same line, the log queue writes the second group's line at DEBUG level")
+  @DisplayName(
+      "If two groups log the same line, the log queue writes the second group's line at DEBUG"
+          + " level")
   void secondGroup() {
     for (String group : List.of("g", "h")) {
       queue.addOrCount("x", line(Level.INFO, group, 7, "x"));
@@ -267,7 +276,9 @@ class LogQueueTest {
   }
 
   @Test
-  @DisplayName("The log queue sends an event's log line and duplicate count to the event logger instead of the main logger")
+  @DisplayName(
+      "The log queue sends an event's log line and duplicate count to the event logger instead of"
+          + " the main logger")
   void repeatsEvent() {
     Pipe events = new Pipe();
     pipe.least = Level.INFO;

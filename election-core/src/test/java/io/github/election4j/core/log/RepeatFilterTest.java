@@ -51,7 +51,9 @@ class RepeatFilterTest {
   }
 
   @Test
-  @DisplayName("If many groups log the same line, the repeat filter writes the first group's line and just counts the others")
+  @DisplayName(
+      "If many groups log the same line, the repeat filter writes the first group's line and just"
+          + " counts the others")
   void otherGroups() {
     for (int group = 0; group < 1_000; group++) {
       assertEquals(group == 0 ? WRITE : COUNT_AS_OTHER_GROUP, info("t", "g" + group, group));
@@ -87,7 +89,9 @@ class RepeatFilterTest {
   }
 
   @Test
-  @DisplayName("The repeat filter detects duplicate log lines from different groups by topic rather than by text")
+  @DisplayName(
+      "The repeat filter detects duplicate log lines from different groups by topic rather than by"
+          + " text")
   void topics() {
     assertEquals(WRITE, warning("no reply from b", "g", "for 900 ms", 0));
     assertEquals(COUNT_AS_OTHER_GROUP, warning("no reply from b", "h", "quite another text", 0));
@@ -157,7 +161,9 @@ class RepeatFilterTest {
   }
 
   @Test
-  @DisplayName("The repeat filter still limits warnings while many groups close, even though each close flushes the duplicate counts")
+  @DisplayName(
+      "The repeat filter still limits warnings while many groups close, even though each close"
+          + " flushes the duplicate counts")
   void whileManyClose() {
     int written = 0;
     for (int group = 0; group < 1_000; group++) {

@@ -46,7 +46,9 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("A minority cannot bootstrap a second cluster from the initial member list as long as the voters are unchanged")
+  @DisplayName(
+      "A minority cannot bootstrap a second cluster from the initial member list as long as the"
+          + " voters are unchanged")
   void unchanged() {
     for (String founders : List.of("a", "ab", "abc", "abcd", "abcde")) {
       assertFalse(allows(founders, founders), founders);
@@ -55,7 +57,9 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("A minority could bootstrap a second cluster once a quorum of the initial members is no longer a majority of the current voters")
+  @DisplayName(
+      "A minority could bootstrap a second cluster once a quorum of the initial members is no"
+          + " longer a majority of the current voters")
   void grown() {
     assertTrue(allows("a", "ab"));
     assertTrue(allows("a", "abc"));
@@ -65,7 +69,9 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("A minority could bootstrap a second cluster if the initial member list includes a former voter that can complete a quorum")
+  @DisplayName(
+      "A minority could bootstrap a second cluster if the initial member list includes a former"
+          + " voter that can complete a quorum")
   void replaced() {
     assertTrue(allows("abc", "acd"));
     assertTrue(allows("abc", "aBcd"));
@@ -74,7 +80,9 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("A minority could bootstrap a second cluster if a peer on the initial member list has moved to another address")
+  @DisplayName(
+      "A minority could bootstrap a second cluster if a peer on the initial member list has moved"
+          + " to another address")
   void moved() {
     assertTrue(listed("abc").allowMinorityBootstrap(at("a", "elsewhere")));
     assertFalse(listed("abc").allowMinorityBootstrap(at("elsewhere", "b")));
@@ -131,7 +139,9 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("With member discovery, a minority could bootstrap a second cluster if the expected member count is less than a majority of the voters")
+  @DisplayName(
+      "With member discovery, a minority could bootstrap a second cluster if the expected member"
+          + " count is less than a majority of the voters")
   void discovered() {
     BootstrapOptions three = new BootstrapOptions.Discovered(3);
     assertFalse(three.allowMinorityBootstrap(Configuration.NONE));
@@ -141,7 +151,9 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("mayBeReplacingFounder() returns true only if the current voters are all but one of the initial members")
+  @DisplayName(
+      "mayBeReplacingFounder() returns true only if the current voters are all but one of the"
+          + " initial members")
   void replacing() {
     assertTrue(listed("abc").mayBeReplacingFounder(of("ab")));
     assertTrue(listed("abc").mayBeReplacingFounder(of("abC")));

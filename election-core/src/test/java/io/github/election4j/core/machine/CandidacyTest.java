@@ -41,7 +41,9 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: in a single step, a candidate persists its own vote and requests votes from all other members")
+  @DisplayName(
+      "Raft 5.2: in a single step, a candidate persists its own vote and requests votes from all"
+          + " other members")
   void votesForItselfFirst() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
 
@@ -157,7 +159,9 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: a candidate retries its vote request to an unavailable voter, and counts the vote if the retry succeeds")
+  @DisplayName(
+      "Raft 5.2: a candidate retries its vote request to an unavailable voter, and counts the vote"
+          + " if the retry succeeds")
   void refusalIsNotForEver() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.refuseVote("b", Verdict.UNAVAILABLE);
@@ -259,7 +263,9 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("An observer that has not received a heartbeat for a long time considers the leader unknown and polls the members")
+  @DisplayName(
+      "An observer that has not received a heartbeat for a long time considers the leader unknown"
+          + " and polls the members")
   void observerForgets() {
     MachineDriver o = MachineDriver.following(1, "o:observer", "a", "b");
     assertTrue(o.view().leader().isPresent());

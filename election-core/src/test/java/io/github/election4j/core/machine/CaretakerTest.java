@@ -134,7 +134,9 @@ class CaretakerTest {
   // ---- leading
 
   @Test
-  @DisplayName("An ineligible replica that was elected leader remains leader while a quorum replies, but never holds a valid lease")
+  @DisplayName(
+      "An ineligible replica that was elected leader remains leader while a quorum replies, but"
+          + " never holds a valid lease")
   void hasNoLease() {
     MachineDriver a = keepLeading(wanted(caretaker("a", "b", "c"), false));
     assertEquals(Role.LEADER, a.role());
@@ -146,7 +148,9 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A leader that is ineligible to lead cannot change the membership or hand over until all initial members have stored the member list")
+  @DisplayName(
+      "A leader that is ineligible to lead cannot change the membership or hand over until all"
+          + " initial members have stored the member list")
   void waitsForTheFounders() {
     MachineDriver a = elected("a", "b", "c");
     a.acknowledge("b");
@@ -160,7 +164,9 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A leader that is ineligible and no longer active reports NO_SUCCESSOR if it resigns and no member can take over")
+  @DisplayName(
+      "A leader that is ineligible and no longer active reports NO_SUCCESSOR if it resigns and no"
+          + " member can take over")
   void resignsWithoutSuccessor() {
     MachineDriver a = leftWithoutSuccessor();
     a.step(RESIGN);
@@ -188,7 +194,9 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("An ineligible leader does not change the membership until the leases granted to earlier leaders have expired")
+  @DisplayName(
+      "An ineligible leader does not change the membership until the leases granted to earlier"
+          + " leaders have expired")
   void waitsForPromises() {
     MachineDriver a = wanted(eligible(replica("a", "b"), false), true).propose();
     a.untilPreCandidate().grantPreVote("b");
@@ -281,7 +289,9 @@ class CaretakerTest {
   // ---- a leader that was active
 
   @Test
-  @DisplayName("In a replica cluster, an active leader that becomes ineligible to lead stays active until it is asked to resign")
+  @DisplayName(
+      "In a replica cluster, an active leader that becomes ineligible to lead stays active until it"
+          + " is asked to resign")
   void staysActiveUntilAsked() {
     MachineDriver a = keepLeading(eligible(active("a", "b", "c"), false));
     assertTrue(a.isActive());
@@ -295,7 +305,9 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("An ineligible leader that finds no successor during a hand-over remains leader, so that it can promote an observer to take over")
+  @DisplayName(
+      "An ineligible leader that finds no successor during a hand-over remains leader, so that it"
+          + " can promote an observer to take over")
   void becomesACaretaker() {
     MachineDriver a = leftWithoutSuccessor();
     assertEquals(List.of(), a.asked(TimeoutNow.class));
@@ -312,7 +324,9 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("An eligible replica that resigns as leader steps down once its tasks have finished, even if no member can take over")
+  @DisplayName(
+      "An eligible replica that resigns as leader steps down once its tasks have finished, even if"
+          + " no member can take over")
   void eligibleLeaderIsNoCaretaker() {
     MachineDriver a = active("a", "b:observer");
     a.step(RESIGN);
@@ -323,7 +337,9 @@ class CaretakerTest {
   // ---- successors that refuse
 
   @Test
-  @DisplayName("An ineligible leader remains leader while all possible successors are ineligible too, and can hand over once one becomes eligible")
+  @DisplayName(
+      "An ineligible leader remains leader while all possible successors are ineligible too, and"
+          + " can hand over once one becomes eligible")
   void successorsAreIneligible() {
     MachineDriver a = caretaker("a", "b", "c");
     a.step(RESIGN);
@@ -342,7 +358,9 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("An ineligible leader steps down if a TimeoutNow request goes unanswered, because the successor may have received the request")
+  @DisplayName(
+      "An ineligible leader steps down if a TimeoutNow request goes unanswered, because the"
+          + " successor may have received the request")
   void successorMayCampaign() {
     MachineDriver a = caretaker("a", "b", "c");
     a.step(RESIGN);

@@ -48,7 +48,9 @@ class ConnectivityTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("For every combination of broken links, three new nodes elect a leader in time if and only if a quorum is connected")
+  @DisplayName(
+      "For every combination of broken links, three new nodes elect a leader in time if and only if"
+          + " a quorum is connected")
   void fromTheStart() {
     int graphsWithLeader = 0;
     for (int graph = 0; graph < GRAPHS; graph++) {
@@ -65,7 +67,9 @@ class ConnectivityTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("For every combination of broken links, a leader that reaches a quorum keeps leading, and otherwise a connected quorum elects a new leader")
+  @DisplayName(
+      "For every combination of broken links, a leader that reaches a quorum keeps leading, and"
+          + " otherwise a connected quorum elects a new leader")
   void fromALeader() {
     for (int graph = 0; graph < GRAPHS; graph++) {
       for (String leader : IDS) {

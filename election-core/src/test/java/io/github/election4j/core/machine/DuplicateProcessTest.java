@@ -34,7 +34,9 @@ class DuplicateProcessTest {
   }
 
   @Test
-  @DisplayName("A follower refuses a second process with the leader's id while the leader is still sending heartbeats, and logs both addresses")
+  @DisplayName(
+      "A follower refuses a second process with the leader's id while the leader is still sending"
+          + " heartbeats, and logs both addresses")
   void laterStartOfALivingLeader() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     a.heartbeat("b", 1);
@@ -67,7 +69,9 @@ class DuplicateProcessTest {
   }
 
   @Test
-  @DisplayName("A voter grants a pre-vote to a restarted member once the member's old process has been silent for the shortest election timeout")
+  @DisplayName(
+      "A voter grants a pre-vote to a restarted member once the member's old process has been"
+          + " silent for the shortest election timeout")
   void startedAgain() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     a.heartbeat("b", 1);
@@ -91,7 +95,9 @@ class DuplicateProcessTest {
   }
 
   @Test
-  @DisplayName("A process does not fail if just one peer reports it as a duplicate, or if several peers do so only briefly")
+  @DisplayName(
+      "A process does not fail if just one peer reports it as a duplicate, or if several peers do"
+          + " so only briefly")
   void notByOne() {
     MachineDriver byOne = MachineDriver.restarted(1, Optional.empty(), "a", "b", "c");
     tellFor(byOne, 9 * MachineDriver.MAX_ELECTION, "b");
@@ -103,7 +109,9 @@ class DuplicateProcessTest {
   }
 
   @Test
-  @DisplayName("A process does not fail if old replies that report it as a duplicate process are redelivered much later")
+  @DisplayName(
+      "A process does not fail if old replies that report it as a duplicate process are redelivered"
+          + " much later")
   void answersThatComeAgain() {
     // A voter that resumes from a pause may process the requests of two incarnations alternately,
     // and report a duplicate once. The network may deliver that reply again seconds later.
@@ -121,7 +129,9 @@ class DuplicateProcessTest {
   }
 
   @Test
-  @DisplayName("A duplicate process with a follower's id fails if the leader reports the duplicate and a quorum follows that leader")
+  @DisplayName(
+      "A duplicate process with a follower's id fails if the leader reports the duplicate and a"
+          + " quorum follows that leader")
   void copyOfFollowerEnds() {
     MachineDriver copy = MachineDriver.restarted(1, Optional.empty(), "a", "b", "c");
     tellFor(copy, 5 * MachineDriver.MAX_ELECTION, member -> member.equals("b"), "b", "c");

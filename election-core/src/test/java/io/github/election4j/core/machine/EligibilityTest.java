@@ -57,7 +57,9 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("A candidate that becomes ineligible to lead reverts to follower, and a leader that becomes ineligible hands over")
+  @DisplayName(
+      "A candidate that becomes ineligible to lead reverts to follower, and a leader that becomes"
+          + " ineligible hands over")
   void stopsLeading() {
     assertEquals(Role.FOLLOWER, eligible(MachineDriver.campaigning("a", "b", "c"), false).role());
 

@@ -98,7 +98,8 @@ class EndedTest {
   }
 
   @Test
-  @DisplayName("MachineSettings.of() preserves the configured yieldAfter period and heartbeat interval")
+  @DisplayName(
+      "MachineSettings.of() preserves the configured yieldAfter period and heartbeat interval")
   void settings() {
     MachineSettings settings =
         MachineSettings.of(ElectionSettings.DEFAULTS, Duration.ofNanos(7), Duration.ZERO);

@@ -63,7 +63,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design, section 6: a follower grants a pre-vote before its election timeout only if it also suspects that the leader has crashed")
+  @DisplayName(
+      "Design, section 6: a follower grants a pre-vote before its election timeout only if it also"
+          + " suspects that the leader has crashed")
   void ownEvidenceGrants() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -137,7 +139,9 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design, section 6: a new leader waits for the old leader's lease to expire, even if the old leader is suspected to have crashed")
+  @DisplayName(
+      "Design, section 6: a new leader waits for the old leader's lease to expire, even if the old"
+          + " leader is suspected to have crashed")
   void leaseIsUntouched() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
     long promisedUntil = c.nowNanos() + MachineDriver.PROMISE * MachineDriver.MILLISECOND;

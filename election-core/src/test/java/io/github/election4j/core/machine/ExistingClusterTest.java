@@ -79,7 +79,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("A sole initial member delays its bootstrap long enough for an existing leader with the longest timeouts to make contact")
+  @DisplayName(
+      "A sole initial member delays its bootstrap long enough for an existing leader with the"
+          + " longest timeouts to make contact")
   void loneFounderWaitsForTheCeiling() {
     List<Member> alone = membersOf("a");
     MachineSettings stretching = SETTINGS.stretchingUpTo(2_000 * MILLISECOND);
@@ -91,7 +93,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("A joining member waits as long as an initial member does before granting a pre-vote in the cluster's first election")
+  @DisplayName(
+      "A joining member waits as long as an initial member does before granting a pre-vote in the"
+          + " cluster's first election")
   void joinerWaits() {
     MachineDriver b = new MachineDriver(membersOf("b"), Configuration.NONE, SETTINGS, NO_RECORD);
     Configuration list = Configurations.bootstrap(membersOf("a", "b", "c"));
@@ -102,7 +106,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("An initial member that receives a vote request from an existing cluster abandons its bootstrap and adopts that cluster's configuration")
+  @DisplayName(
+      "An initial member that receives a vote request from an existing cluster abandons its"
+          + " bootstrap and adopts that cluster's configuration")
   void askedForAVote() {
     MachineDriver a = founder("a", "b", "c");
     a.request(new PreVoteRequest(a.header("b", 0), 1, a.configuration()));
@@ -126,7 +132,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("Once an initial member has found an existing cluster, it never bootstraps from the initial member list, even after a restart")
+  @DisplayName(
+      "Once an initial member has found an existing cluster, it never bootstraps from the initial"
+          + " member list, even after a restart")
   void yieldedAndRestarted() {
     MachineDriver b = founder("b", "a", "c");
     Configuration list = b.configuration();
@@ -140,7 +148,9 @@ class ExistingClusterTest {
   // ---- members of the cluster
 
   @Test
-  @DisplayName("If a peer refuses a heartbeat because it lacks the current configuration, the leader sends the configuration immediately")
+  @DisplayName(
+      "If a peer refuses a heartbeat because it lacks the current configuration, the leader sends"
+          + " the configuration immediately")
   void answeredByAnEmptyMember() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c").pass(MachineDriver.HEARTBEAT);
     Heartbeat plain = a.lastCall("b", Heartbeat.class);
@@ -160,7 +170,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("When a member reconnects, both the leader and a follower immediately send it the configuration")
+  @DisplayName(
+      "When a member reconnects, both the leader and a follower immediately send it the"
+          + " configuration")
   void reconnected() {
     for (MachineDriver a :
         List.of(
@@ -217,7 +229,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("An initial member abandons its bootstrap on discovering a member of an existing cluster, even if the discovered member later disappears")
+  @DisplayName(
+      "An initial member abandons its bootstrap on discovering a member of an existing cluster,"
+          + " even if the discovered member later disappears")
   void otherHasACluster() {
     MachineDriver a = discovering();
 
@@ -243,7 +257,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("A discovered peer's report that it has no member list expires after a few lookups, or when the receiving member restarts")
+  @DisplayName(
+      "A discovered peer's report that it has no member list expires after a few lookups, or when"
+          + " the receiving member restarts")
   void consentAges() {
     MachineDriver a = lookUp(discovering(), "x");
     answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
@@ -256,7 +272,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("An initial member does not assume that a cluster exists because a peer on preview releases 1 to 3 has voted without a member list")
+  @DisplayName(
+      "An initial member does not assume that a cluster exists because a peer on preview releases 1"
+          + " to 3 has voted without a member list")
   void earlierReleaseWithoutAList() {
     MachineDriver a = lookUp(discovering(), "x");
 

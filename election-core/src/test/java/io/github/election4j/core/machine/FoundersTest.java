@@ -77,7 +77,9 @@ class FoundersTest {
   // ---- answers
 
   @Test
-  @DisplayName("Even with pre-votes from a quorum, the first election waits for the last initial member to confirm the same member list")
+  @DisplayName(
+      "Even with pre-votes from a quorum, the first election waits for the last initial member to"
+          + " confirm the same member list")
   void waitsForTheLastFounder() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     a.grantPreVote("b");
@@ -136,7 +138,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("In the first election, a pre-candidate asks the observers as well as the voters for their member lists, and waits for the replies")
+  @DisplayName(
+      "In the first election, a pre-candidate asks the observers as well as the voters for their"
+          + " member lists, and waits for the replies")
   void observersAreAsked() {
     MachineDriver a = founder("a", "b", "o:observer").untilPreCandidate();
     List<String> asked = a.asked(PreVoteRequest.class);
@@ -182,7 +186,9 @@ class FoundersTest {
   // ---- different lists
 
   @Test
-  @DisplayName("An initial member abstains from the election after receiving a request with a different member list")
+  @DisplayName(
+      "An initial member abstains from the election after receiving a request with a different"
+          + " member list")
   void askedWithAnotherList() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -265,7 +271,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("An initial member refuses a non-member that presents a completely different member list, but continues to vote")
+  @DisplayName(
+      "An initial member refuses a non-member that presents a completely different member list, but"
+          + " continues to vote")
   void strangerThatDoesNot() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -277,7 +285,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("An initial member ignores a third party's member list that is forwarded in a reply by a peer on preview releases 1 to 3")
+  @DisplayName(
+      "An initial member ignores a third party's member list that is forwarded in a reply by a peer"
+          + " on preview releases 1 to 3")
   void passedOn() {
     MachineDriver c = founder("c", "a", "b").untilPreCandidate();
 
@@ -305,7 +315,8 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("An initial member warns again if a member list conflict is resolved and later recurs")
+  @DisplayName(
+      "An initial member warns again if a member list conflict is resolved and later recurs")
   void saidAgainWhenItWasSettled() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -377,7 +388,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("An initial member can join the running cluster that lists it, even if the member's address changed before its first start")
+  @DisplayName(
+      "An initial member can join the running cluster that lists it, even if the member's address"
+          + " changed before its first start")
   void movedBeforeItTookPart() {
     MachineDriver c = founder("c", "a", "b").untilPreCandidate();
     Configuration running = running(c.configuration());
@@ -394,7 +407,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("An initial member that is not part of the running cluster logs a warning that advises restarting as a joining member")
+  @DisplayName(
+      "An initial member that is not part of the running cluster logs a warning that advises"
+          + " restarting as a joining member")
   void notNamed() {
     MachineDriver d = founder("d", "a", "b").untilPreCandidate();
 
@@ -503,7 +518,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("A sole initial member advances its configuration to version 2 after the bootstrap, even though there are no peer identities to record")
+  @DisplayName(
+      "A sole initial member advances its configuration to version 2 after the bootstrap, even"
+          + " though there are no peer identities to record")
   void clusterOfOne() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
 
@@ -584,7 +601,8 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("A reply to a peer with a different member list does not contain the members' identities")
+  @DisplayName(
+      "A reply to a peer with a different member list does not contain the members' identities")
   void tellsNoIdentity() {
     Configuration confirmed =
         listOf("a", "b", "c")

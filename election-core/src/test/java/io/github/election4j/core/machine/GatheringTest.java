@@ -116,7 +116,9 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("With a discovered member list, each member must confirm the list again in every round of pre-votes")
+  @DisplayName(
+      "With a discovered member list, each member must confirm the list again in every round of"
+          + " pre-votes")
   void showItAgain() {
     MachineDriver a = found(looking(), "a", "b", "c").untilPreCandidate();
     a.grantPreVote("c");
@@ -163,7 +165,9 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("A member discards its provisional, discovered member list when contacted by an elected leader or a running cluster")
+  @DisplayName(
+      "A member discards its provisional, discovered member list when contacted by an elected"
+          + " leader or a running cluster")
   void yields() {
     MachineDriver a = found(looking(), "a", "b", "c");
 
@@ -177,7 +181,9 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("A member does not adopt a peer's discovered member list unless a leader has been elected with that list")
+  @DisplayName(
+      "A member does not adopt a peer's discovered member list unless a leader has been elected"
+          + " with that list")
   void noNews() {
     MachineDriver a = looking();
 

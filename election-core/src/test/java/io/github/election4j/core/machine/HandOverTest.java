@@ -27,7 +27,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HandOverTest {
 
   @Test
-  @DisplayName("Design, section 4: during a hand-over, the leader becomes inactive before stopping its tasks or contacting a successor")
+  @DisplayName(
+      "Design, section 4: during a hand-over, the leader becomes inactive before stopping its tasks"
+          + " or contacting a successor")
   void stopsBeingActiveFirst() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -148,7 +150,9 @@ class HandOverTest {
     "b,   2, 1, b", // c may owe a promise from before its restart
     "b,   4, 2, b" // c has missed two heartbeats
   })
-  @DisplayName("Design, section 6: a hand-over prefers a recently restarted member as the successor only if that member can take over immediately")
+  @DisplayName(
+      "Design, section 6: a hand-over prefers a recently restarted member as the successor only if"
+          + " that member can take over immediately")
   void restartedMemberMustBeReady(String b, int answered, int missed, String successor) {
     MachineDriver a = MachineDriver.confirmed("a", b, "c");
     beat(a, 4, "b", "c");
@@ -225,7 +229,9 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: during a hand-over, no other leader can become active until the current lease expires or is released")
+  @DisplayName(
+      "Design, section 4: during a hand-over, no other leader can become active until the current"
+          + " lease expires or is released")
   void givenUpAndNotReleased() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     assertFalse(a.view().lease().isGivenUp(a.nowNanos()));
@@ -302,7 +308,9 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design, section 6: a leader that has resigned reverts to the normal election timeout on receiving the next leader's first heartbeat")
+  @DisplayName(
+      "Design, section 6: a leader that has resigned reverts to the normal election timeout on"
+          + " receiving the next leader's first heartbeat")
   void backOffEndsWithTheNextLeader() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
     a.step(new Input.TasksOverran(1));

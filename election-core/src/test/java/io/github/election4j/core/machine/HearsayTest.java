@@ -37,7 +37,9 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName("Design, section 4 rule 11: after a pause, a node grants a pre-vote immediately if it has heard about the leader only from a peer")
+  @DisplayName(
+      "Design, section 4 rule 11: after a pause, a node grants a pre-vote immediately if it has"
+          + " heard about the leader only from a peer")
   void lateNodeGrants() {
     MachineDriver a = toldOfLeader("a", "b");
     a.standStill(10_000);
@@ -46,7 +48,9 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName("Design, section 3 rule 4: a node that has heard about the leader only from a peer does not include the leader in a pre-vote refusal")
+  @DisplayName(
+      "Design, section 3 rule 4: a node that has heard about the leader only from a peer does not"
+          + " include the leader in a pre-vote refusal")
   void isNotPassedOn() {
     MachineDriver a = toldOfLeader("a", "b");
 
@@ -58,7 +62,9 @@ class HearsayTest {
 
   /** In a process with many campaigns, timers are late while pre-votes wait for their turn. */
   @Test
-  @DisplayName("Two nodes whose timers always fire late still start an election if they have heard about the leader only from peers")
+  @DisplayName(
+      "Two nodes whose timers always fire late still start an election if they have heard about the"
+          + " leader only from peers")
   void lateNodesElect() {
     MachineDriver a = toldOfLeader("a", "b");
     MachineDriver b = toldOfLeader("b", "a");
@@ -88,7 +94,9 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName("A follower does not identify the leader in its replies if the leader has stopped sending heartbeats or is suspected to have crashed")
+  @DisplayName(
+      "A follower does not identify the leader in its replies if the leader has stopped sending"
+          + " heartbeats or is suspected to have crashed")
   void namesNoLostLeader() {
     MachineDriver silent =
         MachineDriver.following(3, "b", "a", "c").standStill(MachineDriver.MIN_ELECTION);
@@ -102,7 +110,9 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName("A member that heard about the leader from a peer considers the leader unknown once that peer's replies no longer identify a leader")
+  @DisplayName(
+      "A member that heard about the leader from a peer considers the leader unknown once that"
+          + " peer's replies no longer identify a leader")
   void hintIsWithdrawn() {
     MachineDriver b = MachineDriver.following(3, "b", "a", "c").untilPreCandidate();
     PeerRequest request = b.lastCall("c", PeerRequest.PreVoteRequest.class);

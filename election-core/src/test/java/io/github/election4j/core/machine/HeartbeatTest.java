@@ -75,7 +75,9 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design, section 3: a follower emits one LeaderElected event when it finds a leader, and another when it loses the leader")
+  @DisplayName(
+      "Design, section 3: a follower emits one LeaderElected event when it finds a leader, and"
+          + " another when it loses the leader")
   void leaderIsAnnounced() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -91,7 +93,9 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design, section 5: a leader includes the configuration in its heartbeats until the follower has confirmed that configuration")
+  @DisplayName(
+      "Design, section 5: a leader includes the configuration in its heartbeats until the follower"
+          + " has confirmed that configuration")
   void carriesConfigurationUntilConfirmed() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     PeerRequest.Heartbeat first = a.lastCall("b", PeerRequest.Heartbeat.class);
@@ -231,7 +235,9 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design, section 4 rule 16: when a follower's transport confirms a heartbeat automatically, the follower's lease grant is renewed in full")
+  @DisplayName(
+      "Design, section 4 rule 16: when a follower's transport confirms a heartbeat automatically,"
+          + " the follower's lease grant is renewed in full")
   void promisesAgain() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     a.heartbeat("b", 5, MachineDriver.MIN_ELECTION + 40);
@@ -244,7 +250,9 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design, section 4 rule 16: a node fails if its transport reports an automatic heartbeat reply while the node has no leader")
+  @DisplayName(
+      "Design, section 4 rule 16: a node fails if its transport reports an automatic heartbeat"
+          + " reply while the node has no leader")
   void nothingToHearAgain() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     a.askVote("c", 6, Optional.of(new PeerRequest.Release("b", 5)));
@@ -278,7 +286,9 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design, section 4 rule 16: the state machine does not send heartbeats while the transport resends heartbeats and all peers reply")
+  @DisplayName(
+      "Design, section 4 rule 16: the state machine does not send heartbeats while the transport"
+          + " resends heartbeats and all peers reply")
   void nothingToSend() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     int sent = a.effects(Effect.Call.class).size();
@@ -350,7 +360,9 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design, section 4 rule 16: the state machine resumes sending heartbeats if a peer stops confirming the transport's automatic heartbeats")
+  @DisplayName(
+      "Design, section 4 rule 16: the state machine resumes sending heartbeats if a peer stops"
+          + " confirming the transport's automatic heartbeats")
   void stoppedSilently() {
     MachineDriver a = MachineDriver.confirmed("a", "b:observer");
     a.step(answeredAgain(a, "b"));
@@ -360,7 +372,9 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design, section 4 rule 16: the state machine takes over heartbeats from the transport after a non-automatic reply or a failed call")
+  @DisplayName(
+      "Design, section 4 rule 16: the state machine takes over heartbeats from the transport after"
+          + " a non-automatic reply or a failed call")
   void answersOnce() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     PeerRequest.Heartbeat sent = a.lastCall("b", PeerRequest.Heartbeat.class);
@@ -392,7 +406,9 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design, section 4 rule 16: the state machine sends a heartbeat soon after the transport stops its automatic heartbeats")
+  @DisplayName(
+      "Design, section 4 rule 16: the state machine sends a heartbeat soon after the transport"
+          + " stops its automatic heartbeats")
   void heartbeatIsDue() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(answeredAgain(a, "b", "c"));

@@ -124,7 +124,8 @@ class IllegalEdgesTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("A closed or failed node does nothing except reply that it is unavailable or not the leader")
+  @DisplayName(
+      "A closed or failed node does nothing except reply that it is unavailable or not the leader")
   void endedNodesOnlyAnswer() {
     for (Input end : List.of(new Input.CloseRequested(), new Input.Failed("the disk is full"))) {
       for (Input input : EveryInput.of(ended(end))) {

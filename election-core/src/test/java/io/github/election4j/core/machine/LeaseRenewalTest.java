@@ -50,7 +50,9 @@ class LeaseRenewalTest {
   }
 
   @Test
-  @DisplayName("Lease.isExpired() returns true at and after the lease's end time, unless the leader has given up the lease")
+  @DisplayName(
+      "Lease.isExpired() returns true at and after the lease's end time, unless the leader has"
+          + " given up the lease")
   void expires() {
     assertFalse(ENDS_SOON.isExpired(NOW));
     assertTrue(ENDS_SOON.isExpired(NOW + 1));

@@ -30,7 +30,9 @@ class LeaseTest {
       MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1).leaseNanos();
 
   @Test
-  @DisplayName("Design, section 4: a lease lasts P (1 - d) / (1 + d), where P is the duration that the voters grant and d is the clock drift")
+  @DisplayName(
+      "Design, section 4: a lease lasts P (1 - d) / (1 + d), where P is the duration that the"
+          + " voters grant and d is the clock drift")
   void lengthOfTheLease() {
     assertEquals(122_727_272, LEASE_NANOS);
   }
@@ -157,7 +159,9 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: if the votes take longer than a lease to arrive, the winner is not active until a heartbeat is acknowledged")
+  @DisplayName(
+      "Design, section 4: if the votes take longer than a lease to arrive, the winner is not active"
+          + " until a heartbeat is acknowledged")
   void lateVotes() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(LEASE_NANOS / MachineDriver.MILLISECOND + 10);
@@ -172,7 +176,9 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: if collecting the votes used up most of the first lease, the winner is not active until a quorum acknowledges a heartbeat")
+  @DisplayName(
+      "Design, section 4: if collecting the votes used up most of the first lease, the winner is"
+          + " not active until a quorum acknowledges a heartbeat")
   void votesThatTookLongerThanWhatIsLeft() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(70);
@@ -186,7 +192,9 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a new leader becomes active only after all leases that its voters granted to earlier leaders have expired")
+  @DisplayName(
+      "Design, section 4: a new leader becomes active only after all leases that its voters granted"
+          + " to earlier leaders have expired")
   void waitsForTheLargestPromise() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c", "d", "e");
 
@@ -208,7 +216,9 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a new leader measures the remaining time of a voter's earlier lease grant from the moment the vote arrives")
+  @DisplayName(
+      "Design, section 4: a new leader measures the remaining time of a voter's earlier lease grant"
+          + " from the moment the vote arrives")
   void countedFromReceipt() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(20);
@@ -267,7 +277,9 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: once a second voter joins a single-voter cluster, the leader's lease can expire")
+  @DisplayName(
+      "Design, section 4: once a second voter joins a single-voter cluster, the leader's lease can"
+          + " expire")
   void soleVoterNoMore() {
     MachineDriver a = MachineDriver.leading("a");
     a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "d")));

@@ -34,7 +34,9 @@ import org.junit.jupiter.api.Test;
 class LoneFounderTest {
 
   @Test
-  @DisplayName("A sole initial member that has lost its disk does not form a new cluster if the existing leader makes contact in time")
+  @DisplayName(
+      "A sole initial member that has lost its disk does not form a new cluster if the existing"
+          + " leader makes contact in time")
   void loneFounderListens() {
     MachineDriver a = founder("a").pass(WAIT - 1);
 
@@ -47,7 +49,9 @@ class LoneFounderTest {
   }
 
   @Test
-  @DisplayName("A sole initial member that has elected itself steps down when any member presents a newer configuration")
+  @DisplayName(
+      "A sole initial member that has elected itself steps down when any member presents a newer"
+          + " configuration")
   void loneFounderStandsDown() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     assertTrue(a.isActive());
@@ -66,7 +70,9 @@ class LoneFounderTest {
   }
 
   @Test
-  @DisplayName("A sole initial member that has elected itself steps down when contacted by its original cluster after a disaster recovery")
+  @DisplayName(
+      "A sole initial member that has elected itself steps down when contacted by its original"
+          + " cluster after a disaster recovery")
   void loneFounderOfRecoveredCluster() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     long term = (1L << 40) + 6;
@@ -81,7 +87,9 @@ class LoneFounderTest {
   }
 
   @Test
-  @DisplayName("A sole initial member that has elected itself steps down when contacted by its original cluster, even if that cluster's term is lower")
+  @DisplayName(
+      "A sole initial member that has elected itself steps down when contacted by its original"
+          + " cluster, even if that cluster's term is lower")
   void loneFounderOfOvertakenCluster() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     for (int starts = 0; starts < 9; starts++) {

@@ -40,7 +40,9 @@ class MachineSettingsTest {
   }
 
   @Test
-  @DisplayName("With a maximum lease duration of 2 s, the election timeout is at most 4 s, the hand-over timeout at most 5 s, and a failover at most 10 s")
+  @DisplayName(
+      "With a maximum lease duration of 2 s, the election timeout is at most 4 s, the hand-over"
+          + " timeout at most 5 s, and a failover at most 10 s")
   void atTheCeiling() {
     assertEquals(4_000 * MILLISECOND, settings.ceiling().maxElectionNanos());
     assertEquals(5_000 * MILLISECOND, settings.ceiling().handOverNanos());

@@ -163,7 +163,8 @@ class MembershipTest {
 
   @ParameterizedTest
   @MethodSource("unusable")
-  @DisplayName("A leader refuses a membership change whose member list is invalid, and remains leader")
+  @DisplayName(
+      "A leader refuses a membership change whose member list is invalid, and remains leader")
   void unusableMembers(List<Member> wanted, String reason) {
     MachineDriver a = activeLeader();
     ConfigurationId before = a.configurationId();
@@ -264,7 +265,9 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("Design, section 5: a leader does not discard a member's newer replies when a late reply arrives from the member's previous state directory")
+  @DisplayName(
+      "Design, section 5: a leader does not discard a member's newer replies when a late reply"
+          + " arrives from the member's previous state directory")
   void earlierDiskSpeaksLate() {
     // A leader that discarded the voter's newer replies could lose its lease.
     MachineDriver a = activeLeader();

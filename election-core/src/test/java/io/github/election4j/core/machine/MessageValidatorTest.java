@@ -103,7 +103,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("Only a joining node accepts a term from another era (each disaster recovery starts a new era, or range of terms)")
+  @DisplayName(
+      "Only a joining node accepts a term from another era (each disaster recovery starts a new"
+          + " era, or range of terms)")
   void anotherEra() {
     MachineDriver recovered = MachineDriver.restarted(ERA + 3, Optional.empty(), "a", "b", "c");
     requests(recovered, recovered.peer("b"), 2 * ERA + 3)
@@ -128,7 +130,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A node that is one of several initial members refuses an implausibly high term, even if its stored configuration makes it the sole voter")
+  @DisplayName(
+      "A node that is one of several initial members refuses an implausibly high term, even if its"
+          + " stored configuration makes it the sole voter")
   void soleVoterWithCofounders() {
     List<Member> founders = MachineDriver.membersOf("a", "b", "c");
     List<Member> forged = List.of(founders.getFirst(), founders.get(1).asObserver());
@@ -146,7 +150,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A member that has run out of terms in its term range stops campaigning, and logs a warning that advises a recovery")
+  @DisplayName(
+      "A member that has run out of terms in its term range stops campaigning, and logs a warning"
+          + " that advises a recovery")
   void lastTerm() {
     MachineDriver last = MachineDriver.restarted(ERA - 2, Optional.empty(), "a", "b", "c");
     requests(last, last.peer("b"), ERA - 1).forEach(request -> assertRefused(last, request));
@@ -163,7 +169,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A candidate does not count a vote that reports an implausibly long outstanding lease of one hour")
+  @DisplayName(
+      "A candidate does not count a vote that reports an implausibly long outstanding lease of one"
+          + " hour")
   void longRemainingPromise() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.grantVote("b", 3_600_000);
@@ -173,7 +181,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A voter refuses to grant a lease that is more than twice as long as the voter's longest election timeout")
+  @DisplayName(
+      "A voter refuses to grant a lease that is more than twice as long as the voter's longest"
+          + " election timeout")
   void longPromise() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     long longest = 2 * MachineDriver.MAX_ELECTION;
@@ -189,7 +199,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A request is refused if the term of the enclosed configuration is higher than the sender's term")
+  @DisplayName(
+      "A request is refused if the term of the enclosed configuration is higher than the sender's"
+          + " term")
   void configurationAhead() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     Configuration ahead = a.configuration().withId(new ConfigurationId(9, 4));
@@ -214,7 +226,9 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A newly created node keeps its incarnation number if a peer claims to have seen an implausibly high number")
+  @DisplayName(
+      "A newly created node keeps its incarnation number if a peer claims to have seen an"
+          + " implausibly high number")
   void absurdHint() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     long own = a.machine().sender().incarnation();

@@ -239,7 +239,9 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("A pre-candidate postpones its campaign once if a voter has already reached the proposed term")
+  @DisplayName(
+      "A pre-candidate postpones its campaign once if a voter has already reached the proposed"
+          + " term")
   void defersToATermThatHasBegun() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     a.refuse("b", a.lastCall("b", PeerRequest.PreVoteRequest.class), Verdict.TERM_NOT_NEWER, 1);
@@ -252,7 +254,9 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design, section 5 rule 4: a voter refuses a pre-vote from a member with priority 0, but still installs that member's newer configuration")
+  @DisplayName(
+      "Design, section 5 rule 4: a voter refuses a pre-vote from a member with priority 0, but"
+          + " still installs that member's newer configuration")
   void refusedPollBringsConfiguration() {
     MachineDriver b = MachineDriver.of("b", "a", "c");
     Configuration newer = b.changed(1, 6, "a", "b", "d:0");

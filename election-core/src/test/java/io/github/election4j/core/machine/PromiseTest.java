@@ -36,7 +36,9 @@ class PromiseTest {
     "the longer one: it only grows in a term,    600,   0,   1, 200, c, 400",
     "the later one: each heartbeat moves it,     600, 100, 600, 200, c, 400"
   })
-  @DisplayName("Design, section 4: a vote reply includes the remaining time of any lease that the voter has granted to another member")
+  @DisplayName(
+      "Design, section 4: a vote reply includes the remaining time of any lease that the voter has"
+          + " granted to another member")
   void votesSayWhatRemains(
       String what, long first, long between, long second, long later, String asking, long left) {
     MachineDriver a = MachineDriver.of("a", "b", "c");
@@ -50,7 +52,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a voter grants a lease for the duration that the leader requested, regardless of the voter's own setting")
+  @DisplayName(
+      "Design, section 4: a voter grants a lease for the duration that the leader requested,"
+          + " regardless of the voter's own setting")
   void exactlyWhatIsAsked() {
     MachineDriver shorter = MachineDriver.of("a", "b", "c");
     MachineDriver longer = MachineDriver.of("a", "b", "c");
@@ -65,7 +69,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: granting a vote also grants a lease, and the voter reports that lease's remaining time to the next candidate")
+  @DisplayName(
+      "Design, section 4: granting a vote also grants a lease, and the voter reports that lease's"
+          + " remaining time to the next candidate")
   void votesPromise() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 1);
@@ -79,7 +85,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a voter that has granted leases in several terms reports the longest remaining time in its vote reply")
+  @DisplayName(
+      "Design, section 4: a voter that has granted leases in several terms reports the longest"
+          + " remaining time in its vote reply")
   void severalTerms() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d", "e");
     a.heartbeat("b", 1, LONG);
@@ -95,7 +103,8 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a voter that refuses a vote request does not grant the candidate a lease")
+  @DisplayName(
+      "Design, section 4: a voter that refuses a vote request does not grant the candidate a lease")
   void refusalPromisesNothing() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 1);
@@ -106,7 +115,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design, section 5: a lease that an observer granted remains in effect after the observer becomes a voter")
+  @DisplayName(
+      "Design, section 5: a lease that an observer granted remains in effect after the observer"
+          + " becomes a voter")
   void observersPromise() {
     MachineDriver o = MachineDriver.of("o:observer", "a", "b");
     o.heartbeat("a", 1, LONG);
@@ -123,7 +134,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a voter writes the duration of its longest lease grant to disk before replying")
+  @DisplayName(
+      "Design, section 4: a voter writes the duration of its longest lease grant to disk before"
+          + " replying")
   void longestIsDurable() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.heartbeat("b", 1, 100);
@@ -136,7 +149,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a voter reduces the lease duration stored on disk only after its longest lease grant has expired")
+  @DisplayName(
+      "Design, section 4: a voter reduces the lease duration stored on disk only after its longest"
+          + " lease grant has expired")
   void longestIsForgotten() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.heartbeat("b", 1, LONG);
@@ -153,7 +168,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a restarted voter reports its stored lease grant to every candidate until the grant expires")
+  @DisplayName(
+      "Design, section 4: a restarted voter reports its stored lease grant to every candidate until"
+          + " the grant expires")
   void forgottenPromiseIsToEverybody() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.of("b")), LONG, "a", "b", "c");
 
@@ -164,7 +181,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a restarted member that wins an election is not active until any lease it granted before the restart has expired")
+  @DisplayName(
+      "Design, section 4: a restarted member that wins an election is not active until any lease it"
+          + " granted before the restart has expired")
   void restartedCandidateWaits() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.empty()), LONG, "a", "b", "c");
     long until = a.nowNanos() + LONG * MachineDriver.MILLISECOND;
@@ -175,7 +194,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: when a leader releases its lease, a voter cancels its lease grants to that leader for that term")
+  @DisplayName(
+      "Design, section 4: when a leader releases its lease, a voter cancels its lease grants to"
+          + " that leader for that term")
   void releaseVoidsThatTerm() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.heartbeat("b", 1, LONG);
@@ -187,7 +208,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: when a leader releases its lease, a voter's lease grants from other terms remain in effect")
+  @DisplayName(
+      "Design, section 4: when a leader releases its lease, a voter's lease grants from other terms"
+          + " remain in effect")
   void releaseVoidsNothingElse() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d", "e");
     a.heartbeat("d", 1, LONG);
@@ -203,7 +226,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a restarted voter still honours the lease grant stored on disk, even if the leader releases the lease")
+  @DisplayName(
+      "Design, section 4: a restarted voter still honours the lease grant stored on disk, even if"
+          + " the leader releases the lease")
   void releaseVoidsNothingForgotten() {
     MachineDriver a = MachineDriver.restarted(new Ballot(1, Optional.of("b")), LONG, "a", "b", "c");
     a.heartbeat("b", 1, 10);
@@ -227,7 +252,9 @@ class PromiseTest {
 
   /** Granting the repeated vote would transfer to c the promise that b's lease depends on. */
   @Test
-  @DisplayName("Design, section 4: a losing candidate's repeated vote request does not replace the voter's lease grant to the winner")
+  @DisplayName(
+      "Design, section 4: a losing candidate's repeated vote request does not replace the voter's"
+          + " lease grant to the winner")
   void repeatedVoteAfterTheWinner() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d", "e");
     Configuration ofLoser = a.configuration();

@@ -52,7 +52,9 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design, section 6: when the leader is confirmed dead, a voter cancels its lease grant to that leader")
+  @DisplayName(
+      "Design, section 6: when the leader is confirmed dead, a voter cancels its lease grant to"
+          + " that leader")
   void voidsThePromise() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.step(A_IS_DEAD);
@@ -92,7 +94,9 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design, section 6: when one member is confirmed dead, a voter keeps its lease grant to another member")
+  @DisplayName(
+      "Design, section 6: when one member is confirmed dead, a voter keeps its lease grant to"
+          + " another member")
   void otherPromisesStay() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.heartbeat("c", 2);
@@ -107,7 +111,9 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design, section 6: a follower ignores a report of its leader's death if the report refers to a different incarnation")
+  @DisplayName(
+      "Design, section 6: a follower ignores a report of its leader's death if the report refers to"
+          + " a different incarnation")
   void otherStart() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -119,7 +125,9 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design, section 6: when the leader is confirmed dead, a voter with priority 0 cancels its lease grant but does not campaign")
+  @DisplayName(
+      "Design, section 6: when the leader is confirmed dead, a voter with priority 0 cancels its"
+          + " lease grant but does not campaign")
   void witness() {
     MachineDriver w = MachineDriver.following(1, "w:0", "a", "b");
 

@@ -44,7 +44,9 @@ class RecoveryTest {
 
   @ParameterizedTest(name = "from {0} to {1} eras")
   @CsvSource({"0, 1", "1, 2", "2, 3"})
-  @DisplayName("Disaster recovery moves the term to the start of the next term range, above any term that the lost members used")
+  @DisplayName(
+      "Disaster recovery moves the term to the start of the next term range, above any term that"
+          + " the lost members used")
   void nextEra(long before, long after) {
     assertEquals(after * ERA, recovered(before * ERA, 0).ballot().term());
     assertEquals(after * ERA, recovered(before * ERA + ERA - 1, 0).ballot().term());
@@ -91,7 +93,9 @@ class RecoveryTest {
   }
 
   @Test
-  @DisplayName("Disaster recovery derives the cluster's identifier from the new member list if the stored configuration has no identifier")
+  @DisplayName(
+      "Disaster recovery derives the cluster's identifier from the new member list if the stored"
+          + " configuration has no identifier")
   void unknownOrigin() {
     VoteRecord held =
         new VoteRecord(
@@ -120,7 +124,9 @@ class RecoveryTest {
   }
 
   @Test
-  @DisplayName("Disaster recovery stores either the previously stored lease duration or the specified maximum, whichever is longer")
+  @DisplayName(
+      "Disaster recovery stores either the previously stored lease duration or the specified"
+          + " maximum, whichever is longer")
   void promises() {
     assertEquals(PROMISE + 1, recovered(5, PROMISE + 1).longestPromiseNanos());
     assertEquals(PROMISE, recovered(5, PROMISE - 1).longestPromiseNanos());

@@ -78,7 +78,9 @@ class RefusedRepliesTest {
   }
 
   @Test
-  @DisplayName("A node refuses a reply from an earlier incarnation of a peer once it has seen a later incarnation")
+  @DisplayName(
+      "A node refuses a reply from an earlier incarnation of a peer once it has seen a later"
+          + " incarnation")
   void earlierStart() {
     assertTaken(b);
     assertRefused(Refusal.EARLIER_START, new Sender("b", 4, b.identity()));

@@ -22,7 +22,9 @@ class RepetitionRulesTest {
   private final RepetitionRules rules = follower.machine().repetition();
 
   @Test
-  @DisplayName("A leader counts confirmations of an automatically resent heartbeat only after accepting the reply to the original heartbeat")
+  @DisplayName(
+      "A leader counts confirmations of an automatically resent heartbeat only after accepting the"
+          + " reply to the original heartbeat")
   void confirmations() {
     MachineDriver leader = MachineDriver.confirmed("a", "b", "c").pass(MachineDriver.HEARTBEAT);
     Heartbeat heartbeat = leader.lastCall("b", Heartbeat.class);
@@ -34,7 +36,9 @@ class RepetitionRulesTest {
   }
 
   @Test
-  @DisplayName("A follower lets the transport resend a reply automatically only if the reply is a successful response to the latest heartbeat")
+  @DisplayName(
+      "A follower lets the transport resend a reply automatically only if the reply is a successful"
+          + " response to the latest heartbeat")
   void repeatedReply() {
     Input current = heartbeat(10, 2);
     follower.step(current);
@@ -49,7 +53,9 @@ class RepetitionRulesTest {
   }
 
   @Test
-  @DisplayName("A follower stops the transport's automatic heartbeat replies before processing an input that could change the reply")
+  @DisplayName(
+      "A follower stops the transport's automatic heartbeat replies before processing an input that"
+          + " could change the reply")
   void endOfRepeatedReply() {
     assertFalse(rules.endsRepeatedReply(new Input.PromiseWanted(300 * MILLISECOND)));
     assertFalse(rules.endsRepeatedReply(preVote("c")));

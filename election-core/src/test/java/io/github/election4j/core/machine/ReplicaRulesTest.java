@@ -97,7 +97,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A replica that has accepted a bootstrap proposal contacts the voters, but does not contact the observers until it campaigns")
+  @DisplayName(
+      "A replica that has accepted a bootstrap proposal contacts the voters, but does not contact"
+          + " the observers until it campaigns")
   void othersSpareTheObservers() {
     MachineDriver b = replica("b", "a", "c", "d:observer");
     b.step(new Input.EligibilityChanged(false));
@@ -112,7 +114,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A replica that proposes a bootstrap can replace the proposed member list, and can withdraw the proposal even as a candidate")
+  @DisplayName(
+      "A replica that proposes a bootstrap can replace the proposed member list, and can withdraw"
+          + " the proposal even as a candidate")
   void replacesAndDropsItsProposal() {
     MachineDriver a = replica("a", "b", "c").propose();
     a.step(new Input.FoundersChosen(a.withIdentities("a", "b")));
@@ -229,7 +233,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("The first leader of a replica cluster becomes active only after all initial members, including observers, have stored the member list")
+  @DisplayName(
+      "The first leader of a replica cluster becomes active only after all initial members,"
+          + " including observers, have stored the member list")
   void activeWhenAllAreBound() {
     MachineDriver a = replica("a", "b", "c", "d:observer").propose().electByAllFounders();
     a.acknowledge("b");
@@ -244,7 +250,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A replica cluster's first leader does not accept a confirmation from a different process at an initial member's address")
+  @DisplayName(
+      "A replica cluster's first leader does not accept a confirmation from a different process at"
+          + " an initial member's address")
   void onlyTheFounderBindsItself() {
     MachineDriver a = replica("a", "b:observer").propose().electByAllFounders();
     Heartbeat sent = a.lastCall("b", Heartbeat.class);
@@ -288,7 +296,9 @@ class ReplicaRulesTest {
   // ---- members
 
   @Test
-  @DisplayName("A replica becomes a member when the leader's configuration records its identity, and stops being a member when it is removed")
+  @DisplayName(
+      "A replica becomes a member when the leader's configuration records its identity, and stops"
+          + " being a member when it is removed")
   void joinsAndIsRemoved() {
     MachineDriver c = replica("c", "a");
     Configuration joined = proposal(c, "a", "c:observer");
@@ -336,7 +346,9 @@ class ReplicaRulesTest {
   // ---- starting again
 
   @Test
-  @DisplayName("A replica that restarts as a new member resets its identity, configuration and known leader, but keeps its term")
+  @DisplayName(
+      "A replica that restarts as a new member resets its identity, configuration and known leader,"
+          + " but keeps its term")
   void restarts() {
     MachineDriver c = bound();
     c.step(new Input.Restarted(OTHER_IDENTITY));
@@ -368,7 +380,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A candidate replica that restarts as a new member does not count votes that were cast for its former identity")
+  @DisplayName(
+      "A candidate replica that restarts as a new member does not count votes that were cast for"
+          + " its former identity")
   void restartEndsACandidacy() {
     MachineDriver a = replica("a", "b").propose().untilPreCandidate();
     a.grantPreVote("b");

@@ -46,7 +46,9 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design, section 3 rule 1: on every start, a node stores an incarnation number that is higher than any it has used before")
+  @DisplayName(
+      "Design, section 3 rule 1: on every start, a node stores an incarnation number that is higher"
+          + " than any it has used before")
   void incarnationGrows() {
     MachineDriver a = MachineDriver.restarted(5, Optional.empty(), "a", "b", "c");
 
@@ -92,7 +94,9 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a follower whose timer fires very late waits another heartbeat interval for messages")
+  @DisplayName(
+      "Design, section 4: a follower whose timer fires very late waits another heartbeat interval"
+          + " for messages")
   void lateWakeUpReArms() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(10_000);
@@ -125,7 +129,9 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: just after a process pause, a follower refuses pre-vote and vote requests that would depose its leader")
+  @DisplayName(
+      "Design, section 4: just after a process pause, a follower refuses pre-vote and vote requests"
+          + " that would depose its leader")
   void noVoteAfterStandingStill() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(10_000);
@@ -161,7 +167,9 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a follower whose timer fires slightly late campaigns within a heartbeat interval")
+  @DisplayName(
+      "Design, section 4: a follower whose timer fires slightly late campaigns within a heartbeat"
+          + " interval")
   void slightlyLateWakeUp() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(MachineDriver.MAX_ELECTION);

@@ -50,7 +50,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design, section 3 rule 1: a voter accepts an unknown but authenticated sender that presents a newer configuration listing the sender")
+  @DisplayName(
+      "Design, section 3 rule 1: a voter accepts an unknown but authenticated sender that presents"
+          + " a newer configuration listing the sender")
   void strangerWithNewerConfiguration() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     Configuration newer = a.changed(2, 5, "a", "b", "c", "d");
@@ -84,7 +86,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design, section 5 rule 4: a member that missed its own removal receives the current configuration after proving its former membership")
+  @DisplayName(
+      "Design, section 5 rule 4: a member that missed its own removal receives the current"
+          + " configuration after proving its former membership")
   void removedWhileAway() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d").identified("a", "b", "c", "d");
     Configuration remembered = a.configuration();
@@ -102,7 +106,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design, section 3 rule 1: a node does not install a newer configuration that does not list the sender")
+  @DisplayName(
+      "Design, section 3 rule 1: a node does not install a newer configuration that does not list"
+          + " the sender")
   void newerConfigurationWithoutItsSender() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     Configuration newer = a.configuration().withId(new ConfigurationId(2, 5));
@@ -220,7 +226,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design, section 5: a vote does not count if the voter's state directory is not the one recorded in the configuration")
+  @DisplayName(
+      "Design, section 5: a vote does not count if the voter's state directory is not the one"
+          + " recorded in the configuration")
   void voteOfAnotherStateDirectory() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     Configuration known =
@@ -316,7 +324,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design, section 5: a node raises its incarnation number after a peer refuses the number as stale, but only during the node's first start")
+  @DisplayName(
+      "Design, section 5: a node raises its incarnation number after a peer refuses the number as"
+          + " stale, but only during the node's first start")
   void incarnationWithoutAClock() {
     MachineDriver fresh = MachineDriver.of("a", "b", "c");
     MachineDriver restarted = MachineDriver.restarted(3, Optional.empty(), "a", "b", "c");

@@ -79,7 +79,9 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("A slow disk write does not extend a follower's election timeout if the write does not contain a vote")
+  @DisplayName(
+      "A slow disk write does not extend a follower's election timeout if the write does not"
+          + " contain a vote")
   void timeoutWithoutVote() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     heartbeat(a, "b", 3);
@@ -196,7 +198,9 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("A new leader's configuration takes effect only when it is durable, even if peers have already confirmed the configuration")
+  @DisplayName(
+      "A new leader's configuration takes effect only when it is durable, even if peers have"
+          + " already confirmed the configuration")
   void winnersConfigurationIsNotInForce() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT);

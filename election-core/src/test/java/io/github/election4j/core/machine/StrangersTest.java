@@ -50,7 +50,8 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("After refusing many requests, a node behaves exactly as if it had never received them")
+  @DisplayName(
+      "After refusing many requests, a node behaves exactly as if it had never received them")
   void refusedChangesNothing() {
     LongStream.rangeClosed(1, 200)
         .forEach(
@@ -126,7 +127,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("A follower that refuses a pre-vote because the leader is alive does not install the newer configuration in the request")
+  @DisplayName(
+      "A follower that refuses a pre-vote because the leader is alive does not install the newer"
+          + " configuration in the request")
   void refusedForALivingLeader() {
     MachineDriver a = following();
     Configuration newer = a.configuration().withId(new ConfigurationId(2, 9));
@@ -140,7 +143,9 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("A node that refuses an unverified sender does not reveal its own identity, incarnation or configuration")
+  @DisplayName(
+      "A node that refuses an unverified sender does not reveal its own identity, incarnation or"
+          + " configuration")
   void toldNothing() {
     MachineDriver a = following();
     Sender asB = new Sender("b", 1, 666);

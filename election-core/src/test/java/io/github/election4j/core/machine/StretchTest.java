@@ -166,7 +166,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("If a peer refuses a lease duration as too long, the leader uses the next shorter duration in all later requests to that peer")
+  @DisplayName(
+      "If a peer refuses a lease duration as too long, the leader uses the next shorter duration in"
+          + " all later requests to that peer")
   void learnsTheLimitOfAPeer() {
     MachineDriver a = leading("a", "b", "c");
     want(a, CEILING);
@@ -188,7 +190,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("If a member that is being removed refuses a lease duration as too long, the leader requests a shorter duration from that member")
+  @DisplayName(
+      "If a member that is being removed refuses a lease duration as too long, the leader requests"
+          + " a shorter duration from that member")
   void learnsTheLimitOfARemovedPeer() {
     MachineDriver a = leading("a", "b", "c");
     a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b")));
@@ -204,7 +208,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A leader lengthens its heartbeat interval only after every peer has granted a longer lease than fixed timeouts would allow")
+  @DisplayName(
+      "A leader lengthens its heartbeat interval only after every peer has granted a longer lease"
+          + " than fixed timeouts would allow")
   void stretchesTheInterval() {
     MachineDriver a = stretchedByB();
     assertEquals(HEARTBEAT, untilNextRound(a));
@@ -215,7 +221,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("An initial member's wait for an existing cluster exceeds the heartbeat interval of a leader that uses the longest timeouts")
+  @DisplayName(
+      "An initial member's wait for an existing cluster exceeds the heartbeat interval of a leader"
+          + " that uses the longest timeouts")
   void callsUnknownMembersWithinTheirWait() {
     MachineDriver a = started("a", "b", "c");
     want(a, CEILING);
@@ -257,7 +265,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("When a former leader next votes, it reports its own lease as outstanding, even if the lease seems to have expired")
+  @DisplayName(
+      "When a former leader next votes, it reports its own lease as outstanding, even if the lease"
+          + " seems to have expired")
   void promisesToItself() {
     MachineDriver reset = stretchedByB();
     reset.step(new Input.ResetRequested());
@@ -270,7 +280,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("After a task overruns its grace period, the former leader reports its lease as outstanding when it votes, even with normal timeouts")
+  @DisplayName(
+      "After a task overruns its grace period, the former leader reports its lease as outstanding"
+          + " when it votes, even with normal timeouts")
   void promisesToItselfAfterAnOverrun() {
     MachineDriver a = leading("a", "b", "c");
     a.step(new Input.ResignRequested(Optional.empty()));
@@ -298,7 +310,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A sole voter eventually reduces the long lease duration that a disaster recovery wrote to disk")
+  @DisplayName(
+      "A sole voter eventually reduces the long lease duration that a disaster recovery wrote to"
+          + " disk")
   void soleVoterLowersItsRecord() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.empty()), CEILING, "a");
     assertEquals(CEILING, onDisk(a));
@@ -306,7 +320,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A sole voter does not store a lengthened lease duration, because the stored duration would delay leading after a restart")
+  @DisplayName(
+      "A sole voter does not store a lengthened lease duration, because the stored duration would"
+          + " delay leading after a restart")
   void soleVoterKeepsItsTimes() {
     MachineDriver a = started("a");
     want(a, CEILING);
@@ -380,7 +396,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A member without a leader extends the current election timeout as soon as the process switches to longer timeouts")
+  @DisplayName(
+      "A member without a leader extends the current election timeout as soon as the process"
+          + " switches to longer timeouts")
   void postponesTheFirstTimeout() {
     MachineDriver a = started("a", "b", "c").pass(100);
     want(a, CEILING);
@@ -389,7 +407,8 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("An observer reverts to its configured timeouts when the leader stops sending heartbeats")
+  @DisplayName(
+      "An observer reverts to its configured timeouts when the leader stops sending heartbeats")
   void observerForgetsTheTimes() {
     MachineDriver a = started("a:observer", "b", "c");
     a.heartbeat("b", 1, CEILING);

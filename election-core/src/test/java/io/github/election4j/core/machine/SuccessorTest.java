@@ -77,7 +77,9 @@ class SuccessorTest {
   }
 
   @Test
-  @DisplayName("Design, section 6: a follower accepts a TimeoutNow request only if the request comes from the leader and releases the current term's lease")
+  @DisplayName(
+      "Design, section 6: a follower accepts a TimeoutNow request only if the request comes from"
+          + " the leader and releases the current term's lease")
   void notTheLeader() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -95,7 +97,9 @@ class SuccessorTest {
   }
 
   @Test
-  @DisplayName("Design, section 4: a successor that has already started the next term refuses a duplicate TimeoutNow request")
+  @DisplayName(
+      "Design, section 4: a successor that has already started the next term refuses a duplicate"
+          + " TimeoutNow request")
   void secondTimeoutNowChangesNothing() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.timeoutNow("a", 1);

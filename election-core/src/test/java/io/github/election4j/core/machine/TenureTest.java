@@ -15,7 +15,9 @@ class TenureTest {
 
   @ParameterizedTest
   @CsvSource({"ELECTED, 1100", "GAINED, 1060", "GIVEN_UP, 1060"})
-  @DisplayName("When a short first lease expires, the leader delays stepping down, but only if it has never been active")
+  @DisplayName(
+      "When a short first lease expires, the leader delays stepping down, but only if it has never"
+          + " been active")
   void stepDown(Tenure.Stage stage, long expectedNanos) {
     Tenure tenure = new Tenure(new Tenure.Start(1_000, 1_000, 1_000), 1_060, stage);
 

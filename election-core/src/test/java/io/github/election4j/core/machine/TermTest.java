@@ -93,7 +93,9 @@ class TermTest {
   }
 
   @Test
-  @DisplayName("Design, section 3 rule 1: if a node refuses a heartbeat with a higher term, the leader adopts that term and later campaigns above it")
+  @DisplayName(
+      "Design, section 3 rule 1: if a node refuses a heartbeat with a higher term, the leader"
+          + " adopts that term and later campaigns above it")
   void stuckNodeIsFreed() {
     MachineDriver stuck = MachineDriver.restarted(20, Optional.empty(), "a", "b", "c");
     MachineDriver leader = MachineDriver.leading("b", "a", "c");

@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Test;
 class VoteTest {
 
   @Test
-  @DisplayName("Raft 5.2: a server votes for at most one candidate per term, on a first-come, first-served basis")
+  @DisplayName(
+      "Raft 5.2: a server votes for at most one candidate per term, on a first-come, first-served"
+          + " basis")
   void firstComeFirstServed() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -86,7 +88,9 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: a candidate votes for another candidate that has a newer term, and becomes a follower")
+  @DisplayName(
+      "Raft 5.2: a candidate votes for another candidate that has a newer term, and becomes a"
+          + " follower")
   void candidateYieldsToNewerTerm() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
 
@@ -180,7 +184,9 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design, section 5: a voter refuses a candidate with an older configuration, and replies with the newer configuration")
+  @DisplayName(
+      "Design, section 5: a voter refuses a candidate with an older configuration, and replies with"
+          + " the newer configuration")
   void olderConfigurationIsRefused() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     a.pass(MachineDriver.MAX_ELECTION);

@@ -41,7 +41,9 @@ class YieldTest {
   }
 
   @Test
-  @DisplayName("A leader hands over to the highest-priority member once that member has been responsive for the yieldAfter period")
+  @DisplayName(
+      "A leader hands over to the highest-priority member once that member has been responsive for"
+          + " the yieldAfter period")
   void handsOver() {
     MachineDriver a = leader(STEADY, "a:1", "b:2", "c:3");
 

@@ -40,7 +40,9 @@ class BootstrapWarningsTest {
   }
 
   @Test
-  @DisplayName("The warning about outdated bootstrap options is logged when the members change, and hourly for as long as the options remain outdated")
+  @DisplayName(
+      "The warning about outdated bootstrap options is logged when the members change, and hourly"
+          + " for as long as the options remain outdated")
   void lasts() {
     BootstrapWarnings founder = founder("a");
     founder.check(of("a"), 0);
@@ -73,7 +75,9 @@ class BootstrapWarningsTest {
   }
 
   @Test
-  @DisplayName("All groups repeat the warning about outdated bootstrap options at the same time, even if their first warnings were at different times")
+  @DisplayName(
+      "All groups repeat the warning about outdated bootstrap options at the same time, even if"
+          + " their first warnings were at different times")
   void groupsRepeatTogether() {
     List<BootstrapWarnings> groups = List.of(founder("a"), founder("a"));
     groups.getFirst().check(of("abc"), 0);

@@ -39,7 +39,9 @@ class HealthCheckTest {
   }
 
   @Test
-  @DisplayName("A member is not ready if other members report a leader but the member is not receiving that leader's heartbeats")
+  @DisplayName(
+      "A member is not ready if other members report a leader but the member is not receiving that"
+          + " leader's heartbeats")
   void leaderUnheard() {
     NodeView view = view(Role.FOLLOWER, Lease.NONE, BOOTSTRAPPED);
     assertEquals(Condition.LEADER_UNHEARD, HealthCheck.condition(view, true, 10));
@@ -58,7 +60,8 @@ class HealthCheckTest {
   }
 
   @Test
-  @DisplayName("A member is not ready until the discovered initial members have agreed on the member list")
+  @DisplayName(
+      "A member is not ready until the discovered initial members have agreed on the member list")
   void gathering() {
     Configuration gathered = new Configuration(BOOTSTRAPPED.id(), -1, BOOTSTRAPPED.members());
     NodeView view = view(Role.FOLLOWER, Lease.NONE, gathered);

@@ -83,7 +83,9 @@ class LatencyWarningsTest {
   }
 
   @Test
-  @DisplayName("Late timers and late replies cause separate warnings, but an equally late reply from a second peer does not cause a new warning")
+  @DisplayName(
+      "Late timers and late replies cause separate warnings, but an equally late reply from a"
+          + " second peer does not cause a new warning")
   void answers() {
     haveStarted();
     assertEquals(Optional.empty(), warned(() -> lateness.onReplyLate("b", millis(72))));

@@ -48,7 +48,9 @@ class LeaderChangesTest {
   }
 
   @Test
-  @DisplayName("The log line for a new leader includes the time without a leader and the time since the previous leader's last heartbeat")
+  @DisplayName(
+      "The log line for a new leader includes the time without a leader and the time since the"
+          + " previous leader's last heartbeat")
   void silence() {
     followB();
     changes.onEvidence("c", Evidence.CONNECT_REFUSED, nanos(1_010));
@@ -125,7 +127,9 @@ class LeaderChangesTest {
   }
 
   @Test
-  @DisplayName("A member does not log a failover if it loses contact with the leader and then regains contact in the same term")
+  @DisplayName(
+      "A member does not log a failover if it loses contact with the leader and then regains"
+          + " contact in the same term")
   void sameLeader() {
     followB();
     forget(1_200);

@@ -52,7 +52,9 @@ class LeaseMarginTest {
   }
 
   @Test
-  @DisplayName("The lease margin metric drops to zero when the lease expires, but does not change when the leader gives up the lease")
+  @DisplayName(
+      "The lease margin metric drops to zero when the lease expires, but does not change when the"
+          + " leader gives up the lease")
   void ends() {
     show(until(100), 0);
     show(until(150), 40);

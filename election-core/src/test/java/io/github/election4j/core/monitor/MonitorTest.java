@@ -188,7 +188,9 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("After the lease has been lengthened, a heartbeat reply is reported as late only if its delay exceeds the new tolerated delay")
+  @DisplayName(
+      "After the lease has been lengthened, a heartbeat reply is reported as late only if its delay"
+          + " exceeds the new tolerated delay")
   void lateForTheTimesInForce() {
     PeerListener peer = peer();
     monitor.onTimesChanged(STRETCHED);
@@ -199,7 +201,8 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("Every Counter constant appears in both byName() and byPath() of a member's named counters")
+  @DisplayName(
+      "Every Counter constant appears in both byName() and byPath() of a member's named counters")
   void furtherCounters() {
     for (Counter counter : Counter.values()) {
       assertEquals(0, monitor.namedCounters().byName().get(counter.key()));
@@ -210,7 +213,9 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("A follower reports LEADER_UNHEARD when heartbeats stop for ten configured election timeouts, or for three lengthened timeouts")
+  @DisplayName(
+      "A follower reports LEADER_UNHEARD when heartbeats stop for ten configured election timeouts,"
+          + " or for three lengthened timeouts")
   void silenceForTheTimesInForce() {
     clock.pause(Duration.ofMillis(3_500));
     assertEquals(Condition.LEADER_UNHEARD, monitor.health().condition());

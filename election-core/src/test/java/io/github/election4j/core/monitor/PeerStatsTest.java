@@ -101,7 +101,8 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("A peer's unresponsive period is measured from the first call in a series of failed calls")
+  @DisplayName(
+      "A peer's unresponsive period is measured from the first call in a series of failed calls")
   void silent() {
     callInVain(5);
     callInVain(70);
@@ -110,7 +111,8 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("A peer's unresponsive period does not include time during which the peer was not called")
+  @DisplayName(
+      "A peer's unresponsive period does not include time during which the peer was not called")
   void notAsked() {
     callInVain(5);
     callInVain(5 + MAX_GAP);
@@ -121,7 +123,9 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("While calls to a peer fail, a request from the peer shows that it is alive only if the request arrived after the failures began")
+  @DisplayName(
+      "While calls to a peer fail, a request from the peer shows that it is alive only if the"
+          + " request arrived after the failures began")
   void calls() {
     callInVain(5);
     stats.onRequest(new Sender("b", 1, DISK), "host:2", Verdict.GRANTED, 30);
@@ -176,7 +180,9 @@ class PeerStatsTest {
   }
 
   @Test
-  @DisplayName("The problem description for an unknown host contains 'unknown host' only once, even if the exception message contains the same words")
+  @DisplayName(
+      "The problem description for an unknown host contains 'unknown host' only once, even if the"
+          + " exception message contains the same words")
   void unknownHost() {
     for (String message : List.of("host", "unknown host host")) {
       stats.onCallFailed(new UnknownHostException(message), 5, MAX_GAP);

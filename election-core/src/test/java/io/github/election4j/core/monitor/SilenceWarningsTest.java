@@ -139,7 +139,9 @@ class SilenceWarningsTest {
   }
 
   @Test
-  @DisplayName("If a peer does not reply but still sends requests, the warning advises changing the peer's address")
+  @DisplayName(
+      "If a peer does not reply but still sends requests, the warning advises changing the peer's"
+          + " address")
   void peerHasMoved() {
     lead();
     refuseFor(SLOW - 1);
@@ -154,7 +156,9 @@ class SilenceWarningsTest {
   }
 
   @Test
-  @DisplayName("A follower warns once if heartbeats have been missing for a long time, and logs at INFO level when the heartbeats resume")
+  @DisplayName(
+      "A follower warns once if heartbeats have been missing for a long time, and logs at INFO"
+          + " level when the heartbeats resume")
   void leaderReturns() {
     for (int second = 0; second < SLOW + 5; second++) {
       assertEquals(second > SLOW ? 1 : 0, warnings.size());
@@ -178,7 +182,9 @@ class SilenceWarningsTest {
   }
 
   @Test
-  @DisplayName("While the application is not ready, a member postpones its warning about a missing leader to allow for a slow restart")
+  @DisplayName(
+      "While the application is not ready, a member postpones its warning about a missing leader to"
+          + " allow for a slow restart")
   void applicationStarts() {
     health.setIneligible(Set.of(Eligibility.Reason.APPLICATION));
     replyFor(SLOW - 1);

@@ -31,7 +31,9 @@ class SystemSchedulerTest {
   }
 
   @Test
-  @DisplayName("The scheduler runs timers on a platform thread, never before they are due, even after another timer has thrown an Error")
+  @DisplayName(
+      "The scheduler runs timers on a platform thread, never before they are due, even after"
+          + " another timer has thrown an Error")
   void timers() {
     long atNanos = System.nanoTime() + Duration.ofMillis(5).toNanos();
     scheduler.scheduleAt(

@@ -50,7 +50,9 @@ class ApplicationsTest extends PlayedReplicas {
     "b, 1, true, false",
     "ac, 60, true, false"
   })
-  @DisplayName("A replica joins a listed peer's cluster only if the peer has been up longer than a lookup can be stale, or both list both addresses")
+  @DisplayName(
+      "A replica joins a listed peer's cluster only if the peer has been up longer than a lookup"
+          + " can be stale, or both list both addresses")
   void joinsOnEvidence(String list, long uptime, boolean listsBoth, boolean joins) {
     listed = list;
     leads('b', ORIGIN, () -> details(-uptime * SECOND, listsBoth));
@@ -61,7 +63,9 @@ class ApplicationsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"60, true", "1, false"})
-  @DisplayName("A replica joins a leader that is not on the replica list only if referred by a process of the same application")
+  @DisplayName(
+      "A replica joins a leader that is not on the replica list only if referred by a process of"
+          + " the same application")
   void followsOwnMember(long uptime, boolean joins) {
     listed = "b";
     reports(
@@ -77,7 +81,9 @@ class ApplicationsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"60, true", "1, false"})
-  @DisplayName("If a peer runs an older version that does not report its uptime, a replica derives the uptime from the peer's incarnation number")
+  @DisplayName(
+      "If a peer runs an older version that does not report its uptime, a replica derives the"
+          + " uptime from the peer's incarnation number")
   void joinsReleasedCluster(long uptime, boolean joins) {
     listed = "b";
     incarnation = wallMillis() - uptime * 1_000;
@@ -87,7 +93,9 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A leading replica does not ask to join another cluster when it finds that cluster's leader at a listed address")
+  @DisplayName(
+      "A leading replica does not ask to join another cluster when it finds that cluster's leader"
+          + " at a listed address")
   void stopsCallingOtherLeader() {
     listed = "abcz";
     leads('z', OTHER, () -> details(now, false));
@@ -96,7 +104,9 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica that becomes leader looks up the replica list immediately, even if the last lookup was recent")
+  @DisplayName(
+      "A replica that becomes leader looks up the replica list immediately, even if the last lookup"
+          + " was recent")
   void looksUpAsNewLeader() {
     listed = "abc";
     review(without(Configuration.NONE));
@@ -118,7 +128,9 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica excludes a newly started process from the bootstrap once that process's address is no longer on the replica list")
+  @DisplayName(
+      "A replica excludes a newly started process from the bootstrap once that process's address is"
+          + " no longer on the replica list")
   void foundsWithoutDroppedAddress() {
     listed = "ab";
     search(20);
@@ -197,7 +209,9 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A leader notifies any member that is missing from the leader's replica list, and logs a warning")
+  @DisplayName(
+      "A leader notifies any member that is missing from the leader's replica list, and logs a"
+          + " warning")
   void tellsUnlistedMembers() {
     listed = "ay";
     pass(9, time -> leading("abc", "bc", time));
@@ -216,7 +230,9 @@ class ApplicationsTest extends PlayedReplicas {
     "y, true, false",
     "a, true, false"
   })
-  @DisplayName("A replica leaves its cluster only if the replica and the leader are each missing from the other's replica list")
+  @DisplayName(
+      "A replica leaves its cluster only if the replica and the leader are each missing from the"
+          + " other's replica list")
   void leavesOtherCluster(String list, boolean unlisted, boolean leaves) {
     listed = list;
     leads('b', ORIGIN, () -> details(-HOUR, false));
@@ -233,7 +249,9 @@ class ApplicationsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica stays in its cluster if a leader reports the replica as unlisted but stops before the replica has checked its own list")
+  @DisplayName(
+      "A replica stays in its cluster if a leader reports the replica as unlisted but stops before"
+          + " the replica has checked its own list")
   void staysAfterLeaderHasEnded() {
     listed = "abc";
     leads('b', ORIGIN, () -> details(-HOUR, false));

@@ -105,7 +105,8 @@ class OutagesTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"a, '', true", "aB, b, true", "abc, b, true", "abc, bc, false", "abcD, bcd, false"})
-  @DisplayName("A leading replica warns if a single further crash could leave the cluster without a leader")
+  @DisplayName(
+      "A leading replica warns if a single further crash could leave the cluster without a leader")
   void warnsOfNextCrash(String members, String answering, boolean warns) {
     listed = members.toLowerCase(Locale.ROOT);
     pass(5, time -> leading(members, answering, time));
@@ -114,7 +115,9 @@ class OutagesTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"ab, Run at least three replicas.", "abc, Start the missing replicas."})
-  @DisplayName("The warning that another crash could leave the cluster leaderless advises adding replicas only if fewer than three are listed")
+  @DisplayName(
+      "The warning that another crash could leave the cluster leaderless advises adding replicas"
+          + " only if fewer than three are listed")
   void advisesMoreReplicas(String list, String advice) {
     listed = list;
     pass(5, time -> leading("aB", "b", time));
@@ -174,7 +177,9 @@ class OutagesTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"UNLISTED, true", "NONE, false"})
-  @DisplayName("A joining replica reports the leader's replica list as the reason for waiting only if the leader has reported the replica as unlisted")
+  @DisplayName(
+      "A joining replica reports the leader's replica list as the reason for waiting only if the"
+          + " leader has reported the replica as unlisted")
   void namesObstacle(Inquiry.Notice notice, boolean blamesList) {
     listed = "b";
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
@@ -217,7 +222,9 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica does not join a cluster until the replica list includes a cluster member, even if invited by a leader on preview release 5")
+  @DisplayName(
+      "A replica does not join a cluster until the replica list includes a cluster member, even if"
+          + " invited by a leader on preview release 5")
   void waitsForList() {
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
     PreVoteRequest plain =

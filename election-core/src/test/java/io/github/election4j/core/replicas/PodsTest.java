@@ -139,7 +139,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica does not bootstrap a cluster while a different pod than expected replies at a listed address")
+  @DisplayName(
+      "A replica does not bootstrap a cluster while a different pod than expected replies at a"
+          + " listed address")
   void foundsWithoutStranger() {
     listed = "a1 b0";
     runs("b1", Optional.empty());
@@ -165,7 +167,9 @@ class PodsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"true, aB", "false, ''"})
-  @DisplayName("While its pod lookups fail, a leader admits a pod only if that pod's own list includes both the pod and the leader")
+  @DisplayName(
+      "While its pod lookups fail, a leader admits a pod only if that pod's own list includes both"
+          + " the pod and the leader")
   void admitsWithoutList(boolean listsBoth, String wanted) {
     failure = Optional.of("403");
     reports(
@@ -222,7 +226,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("Until the Kubernetes API server first replies, a replica reports that it is waiting for the server instead of reporting a wrong selector")
+  @DisplayName(
+      "Until the Kubernetes API server first replies, a replica reports that it is waiting for the"
+          + " server instead of reporting a wrong selector")
   void waitsForFirstAnswer() {
     String text =
         policy.review(without(Configuration.NONE), false, wallMillis(), now).progress().text();
@@ -230,7 +236,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica reports that it is waiting for a listed peer that has not yet found itself in the pod list")
+  @DisplayName(
+      "A replica reports that it is waiting for a listed peer that has not yet found itself in the"
+          + " pod list")
   void namesStartingReplica() {
     listed = "a1 b1";
     reports(
@@ -327,7 +335,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica whose pod is listed late waits a few more seconds for a leader before reporting that it is stalled")
+  @DisplayName(
+      "A replica whose pod is listed late waits a few more seconds for a leader before reporting"
+          + " that it is stalled")
   void isNotStalledWhenListedLate() {
     listed = "b1";
     search(20);
@@ -379,7 +389,9 @@ class PodsTest extends PlayedReplicas {
     "abc, bc, 401, 2, '', ''",
     "abc, bc, 503, 30, '', ''"
   })
-  @DisplayName("A leader hands over if the Kubernetes API server rejects the leader's token for two seconds and another member can lead")
+  @DisplayName(
+      "A leader hands over if the Kubernetes API server rejects the leader's token for two seconds"
+          + " and another member can lead")
   void handsOverWithoutToken(
       String members,
       String answering,
@@ -395,7 +407,9 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A leader whose pod lookups fail hands over if a joining replica's pod list does not include the leader")
+  @DisplayName(
+      "A leader whose pod lookups fail hands over if a joining replica's pod list does not include"
+          + " the leader")
   void handsOverForApplicant() {
     failure = Optional.of("503");
     reports(
@@ -433,7 +447,9 @@ class PodsTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"abc, a1 b1 c1, 1", "abc, a1 b1 c0 c1, 1", "Abc, a1 b1 c1, 0"})
-  @DisplayName("A voting follower fetches the pod list once to learn the pod names of new members, but an observer never fetches the list")
+  @DisplayName(
+      "A voting follower fetches the pod list once to learn the pod names of new members, but an"
+          + " observer never fetches the list")
   void restsAsFollower(String members, String pods, long requests) {
     listed = pods;
     pass(600, time -> following('b', members));

@@ -31,7 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
-  @DisplayName("A replica bootstraps a cluster with all listed processes, but first waits out the replica list's maximum staleness")
+  @DisplayName(
+      "A replica bootstraps a cluster with all listed processes, but first waits out the replica"
+          + " list's maximum staleness")
   void bootstraps() {
     listed = "ab";
     reports('b', Report.State.EMPTY, Optional.empty());
@@ -43,7 +45,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica bootstraps only with the result of a lookup that began after every initial member had reported having no cluster")
+  @DisplayName(
+      "A replica bootstraps only with the result of a lookup that began after every initial member"
+          + " had reported having no cluster")
   void looksUpAgain() {
     listed = "ab";
     reports('b', Report.State.STARTING, Optional.empty());
@@ -65,7 +69,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
     "abc, Waiting for 1 of 3 replicas to start: c. No reply from c (connection refused).",
     "'', the result is empty"
   })
-  @DisplayName("A replica does not bootstrap until it is on the replica list and all listed replicas reply, and reports the reason for waiting")
+  @DisplayName(
+      "A replica does not bootstrap until it is on the replica list and all listed replicas reply,"
+          + " and reports the reason for waiting")
   void waits(String list, String reason) {
     listed = list;
     reports('b', Report.State.EMPTY, Optional.empty());
@@ -97,7 +103,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("If a peer does not report its uptime, the replica that proposes the bootstrap measures the peer's waiting time locally")
+  @DisplayName(
+      "If a peer does not report its uptime, the replica that proposes the bootstrap measures the"
+          + " peer's waiting time locally")
   void timesReleasedFounder() {
     listed = "ab";
     search(30);
@@ -220,7 +228,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica reports that it is stalled if there is still no leader after the bootstrap delay, or immediately if the cluster is full")
+  @DisplayName(
+      "A replica reports that it is stalled if there is still no leader after the bootstrap delay,"
+          + " or immediately if the cluster is full")
   void stalls() {
     listed = "b";
     search(30);
@@ -254,7 +264,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("If lookup results may be truncated, an unresponsive address blocks the bootstrap for a while even after a lookup omits the address")
+  @DisplayName(
+      "If lookup results may be truncated, an unresponsive address blocks the bootstrap for a while"
+          + " even after a lookup omits the address")
   void remembersPartialAnswers() {
     "bcdefgh"
         .chars()
@@ -270,7 +282,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("After an unresponsive address is removed from the replica list, a replica bootstraps as soon as the longest possible lease has expired")
+  @DisplayName(
+      "After an unresponsive address is removed from the replica list, a replica bootstraps as soon"
+          + " as the longest possible lease has expired")
   void waitsForLeaseOfDroppedAddress() {
     listed = "ab";
     search(20);
@@ -286,7 +300,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("After failed lookups, a replica's wait for an unresponsive peer's lease to expire starts at the first lookup that omits the peer")
+  @DisplayName(
+      "After failed lookups, a replica's wait for an unresponsive peer's lease to expire starts at"
+          + " the first lookup that omits the peer")
   void waitsForLeaseAfterOutage() {
     listed = "ab";
     search(20);
@@ -300,7 +316,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica does not bootstrap until the longest possible lease has elapsed since its first lookup, in case a leader has just stopped")
+  @DisplayName(
+      "A replica does not bootstrap until the longest possible lease has elapsed since its first"
+          + " lookup, in case a leader has just stopped")
   void waitsForLeaseAfterFirstAnswer() {
     search(20);
     listed = "a";
@@ -311,7 +329,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A process that is no longer on the replica list still blocks a bootstrap by replying that it belongs to a cluster")
+  @DisplayName(
+      "A process that is no longer on the replica list still blocks a bootstrap by replying that it"
+          + " belongs to a cluster")
   void keepsDroppedAddressThatAnswers() {
     reports(
         'b', Report.State.IN_CLUSTER, ORIGIN - 1, Optional.empty(), () -> details(-HOUR, false));
@@ -381,7 +401,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"a, true", "abc, false", "ab, false", "'', false", "x, false"})
-  @DisplayName("A replica without a leader restarts as a new member only if the replica list includes the replica but omits most of the voters")
+  @DisplayName(
+      "A replica without a leader restarts as a new member only if the replica list includes the"
+          + " replica but omits most of the voters")
   void startsAgain(String list, boolean restarts) {
     listed = list;
 
@@ -407,7 +429,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica cluster's first leader resigns and restarts as a new member if it cannot become active because of another initial member")
+  @DisplayName(
+      "A replica cluster's first leader resigns and restarts as a new member if it cannot become"
+          + " active because of another initial member")
   void givesUpFounding() {
     listed = "ab";
     Configuration first =
@@ -433,7 +457,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A replica that is closing without a leader completes the close once peers have stopped contacting it for a while")
+  @DisplayName(
+      "A replica that is closing without a leader completes the close once peers have stopped"
+          + " contacting it for a while")
   void leavesAlone() {
     listed = "ab";
     policy.leave();
@@ -453,7 +479,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("A closing replica does not wait to be removed from the cluster if the leader has a majority without that replica")
+  @DisplayName(
+      "A closing replica does not wait to be removed from the cluster if the leader has a majority"
+          + " without that replica")
   void leavesBusyLeader() {
     listed = "abc";
     reports('b', Report.State.LEAVING, Optional.of(member('b')));
@@ -503,7 +531,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("If the other members are unresponsive, a replica reports that it is waiting for them to reply rather than to start")
+  @DisplayName(
+      "If the other members are unresponsive, a replica reports that it is waiting for them to"
+          + " reply rather than to start")
   void waitsForFrozenVoters() {
     listed = "abc";
 

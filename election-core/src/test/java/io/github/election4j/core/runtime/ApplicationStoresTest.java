@@ -61,7 +61,9 @@ class ApplicationStoresTest {
   }
 
   @Test
-  @DisplayName("Custom vote stores do not require an extra thread per Election, and each store is closed with its Election")
+  @DisplayName(
+      "Custom vote stores do not require an extra thread per Election, and each store is closed"
+          + " with its Election")
   void threads() {
     AtomicInteger closed = new AtomicInteger();
     Store store = new Store(() -> LockSupport.parkNanos(WRITE_NANOS), closed::incrementAndGet);
@@ -70,7 +72,9 @@ class ApplicationStoresTest {
   }
 
   @Test
-  @DisplayName("A hundred blocked custom vote stores do not prevent another Election from starting and electing a leader")
+  @DisplayName(
+      "A hundred blocked custom vote stores do not prevent another Election from starting and"
+          + " electing a leader")
   void blocked() {
     int count = 100;
     AtomicInteger blocked = new AtomicInteger();

@@ -45,7 +45,9 @@ class ContextTest {
   }
 
   @Test
-  @DisplayName("Each run of a task uses the registering thread's thread locals and class loader, even if an earlier run changed them")
+  @DisplayName(
+      "Each run of a task uses the registering thread's thread locals and class loader, even if an"
+          + " earlier run changed them")
   void tasks() throws Exception {
     try (InMemoryCluster cluster = Clusters.quick(1)) {
       Election member = cluster.member(Clusters.agreed(cluster).id());
@@ -95,7 +97,9 @@ class ContextTest {
   }
 
   @Test
-  @DisplayName("Each call to a vote store runs with the thread locals and class loader of the thread that opened the store")
+  @DisplayName(
+      "Each call to a vote store runs with the thread locals and class loader of the thread that"
+          + " opened the store")
   void stores() throws Exception {
     CompletableFuture<DiskExecutor> store = new CompletableFuture<>();
     as("red", () -> store.complete(SystemPlatform.INSTANCE.newInheritingDiskExecutor()));
@@ -117,7 +121,9 @@ class ContextTest {
   }
 
   @Test
-  @DisplayName("The library's shared threads inherit neither thread locals nor the class loader from the thread that starts them")
+  @DisplayName(
+      "The library's shared threads inherit neither thread locals nor the class loader from the"
+          + " thread that starts them")
   void sharedThreads() throws Exception {
     CompletableFuture<String> seen = new CompletableFuture<>();
     as(

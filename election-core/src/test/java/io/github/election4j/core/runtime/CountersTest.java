@@ -92,7 +92,9 @@ class CountersTest {
   // ---- elections
 
   @Test
-  @DisplayName("A member counts the elections that it starts and wins, and does not count a pre-vote as an election")
+  @DisplayName(
+      "A member counts the elections that it starts and wins, and does not count a pre-vote as an"
+          + " election")
   void wonElection() {
     member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE.plusNanos(2));
     assertEquals(Role.PRE_CANDIDATE, member.role());
@@ -157,7 +159,9 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName("A member counts an election as INTERRUPTED if another initial member turns out to have a different member list")
+  @DisplayName(
+      "A member counts an election as INTERRUPTED if another initial member turns out to have a"
+          + " different member list")
   void foundersDiffer() {
     Configuration given = Configurations.bootstrap(PlayedPeers.MEMBERS);
     Configuration others = Configurations.bootstrap(PlayedPeers.MEMBERS.subList(1, 3));
@@ -171,7 +175,9 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName("A member counts an election as lost with BEFORE_OWN_VOTE if the election ends before the member's own vote is durable")
+  @DisplayName(
+      "A member counts an election as lost with BEFORE_OWN_VOTE if the election ends before the"
+          + " member's own vote is durable")
   void beforeOwnVote() {
     disk.hang();
     member.beginElection();
@@ -212,7 +218,9 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName("A member that becomes leader through a hand-over counts the leadership under Gain.HANDED_OVER")
+  @DisplayName(
+      "A member that becomes leader through a hand-over counts the leadership under"
+          + " Gain.HANDED_OVER")
   void inherited() {
     inherit();
     member.answer("c", VoteRequest.class, Verdict.GRANTED);
@@ -221,7 +229,9 @@ class CountersTest {
   }
 
   @Test
-  @DisplayName("A member that wins an ordinary election after a failed hand-over counts the leadership under Gain.NO_LEADER")
+  @DisplayName(
+      "A member that wins an ordinary election after a failed hand-over counts the leadership under"
+          + " Gain.NO_LEADER")
   void inheritedInVain() {
     inherit();
     member.fail("b", VoteRequest.class);

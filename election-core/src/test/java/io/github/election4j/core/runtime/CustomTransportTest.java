@@ -133,7 +133,9 @@ class CustomTransportTest {
   }
 
   @Test
-  @DisplayName("If jobs are scheduled but the transport is not an EnvelopeTransport, the member warns once and reports the problem in its health status")
+  @DisplayName(
+      "If jobs are scheduled but the transport is not an EnvelopeTransport, the member warns once"
+          + " and reports the problem in its health status")
   void noEnvelopes() throws Exception {
     TransportProvider wrapping =
         new TransportProvider() {

@@ -98,7 +98,9 @@ class DiagnosisTest {
 
   @Test
   @Tag("real-time")
-  @DisplayName("Once a quorum has started, the leader's diagnosis is empty, and the first member has not logged a warning about waiting for peers")
+  @DisplayName(
+      "Once a quorum has started, the leader's diagnosis is empty, and the first member has not"
+          + " logged a warning about waiting for peers")
   void silentPeers() throws Exception {
     Election first = start("a");
     Await.until("it misses a voter", () -> first.status().missingVoters() == 1, first::status);
@@ -124,7 +126,9 @@ class DiagnosisTest {
 
   @Test
   @Tag("real-time")
-  @DisplayName("If a member restarts at another address, its health status reports that the leader's heartbeats are not arriving")
+  @DisplayName(
+      "If a member restarts at another address, its health status reports that the leader's"
+          + " heartbeats are not arriving")
   void movedMember() throws Exception {
     for (String id : List.of("a", "b", "c")) {
       start(id, steady(id, id));
@@ -152,7 +156,9 @@ class DiagnosisTest {
   }
 
   @Test
-  @DisplayName("The diagnosis of a joining member without a cluster explains how to bootstrap a cluster or add the member to an existing cluster")
+  @DisplayName(
+      "The diagnosis of a joining member without a cluster explains how to bootstrap a cluster or"
+          + " add the member to an existing cluster")
   void loneJoiner() {
     try (Election joiner =
         Election.builder("d")

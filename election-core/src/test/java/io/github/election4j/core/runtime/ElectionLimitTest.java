@@ -39,7 +39,9 @@ class ElectionLimitTest {
   }
 
   @Test
-  @DisplayName("At the limit on open Election instances, start() fails without touching the disk, and succeeds once another Election is closed")
+  @DisplayName(
+      "At the limit on open Election instances, start() fails without touching the disk, and"
+          + " succeeds once another Election is closed")
   void start() {
     Path state = directory.resolve("c");
     List<Election> open =
@@ -59,7 +61,9 @@ class ElectionLimitTest {
   }
 
   @Test
-  @DisplayName("startAll() does not start any member if the total would exceed the limit on open Election instances")
+  @DisplayName(
+      "startAll() does not start any member if the total would exceed the limit on open Election"
+          + " instances")
   void startAll() {
     Election open = member("a").volatileVotes().start();
     try {
@@ -80,7 +84,9 @@ class ElectionLimitTest {
   }
 
   @Test
-  @DisplayName("The limit on open Election instances is enforced even if several concurrent starts have passed the preliminary check")
+  @DisplayName(
+      "The limit on open Election instances is enforced even if several concurrent starts have"
+          + " passed the preliminary check")
   void concurrentStarts() {
     List<Host> acquired = List.of(hosts.acquire(), hosts.acquire());
     assertThrows(ElectionException.class, hosts::acquire);

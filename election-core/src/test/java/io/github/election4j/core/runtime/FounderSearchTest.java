@@ -99,7 +99,9 @@ class FounderSearchTest {
   }
 
   @Test
-  @DisplayName("With expectMembers(), a member's diagnosis reports if the member is missing from the discovered list or if discovery has failed")
+  @DisplayName(
+      "With expectMembers(), a member's diagnosis reports if the member is missing from the"
+          + " discovered list or if discovery has failed")
   void notAmongThem() {
     Election x = start("x", () -> List.of(Member.of("a", "a"), Member.of("b", "b")));
     Election y =
@@ -117,7 +119,9 @@ class FounderSearchTest {
   }
 
   @Test
-  @DisplayName("With expectMembers(), a leader is elected only after all initial members discover the same member list")
+  @DisplayName(
+      "With expectMembers(), a leader is elected only after all initial members discover the same"
+          + " member list")
   void differentPictures() {
     List<Member> abc = Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList();
     List<Member> bcd = Stream.of("b", "c", "d").map(id -> Member.of(id, id)).toList();

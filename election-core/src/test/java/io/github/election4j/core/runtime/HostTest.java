@@ -70,7 +70,9 @@ class HostTest {
   }
 
   @Test
-  @DisplayName("The shared threads can still close an Election while 200 other Election instances hang during their close")
+  @DisplayName(
+      "The shared threads can still close an Election while 200 other Election instances hang"
+          + " during their close")
   void closesBesideMany() throws Exception {
     Host host = new Host(SystemPlatform.INSTANCE);
     CountDownLatch others = new CountDownLatch(1);
@@ -88,7 +90,9 @@ class HostTest {
   }
 
   @Test
-  @DisplayName("A Host that has already been released still closes a failed Election asynchronously, not on the caller's thread")
+  @DisplayName(
+      "A Host that has already been released still closes a failed Election asynchronously, not on"
+          + " the caller's thread")
   void closesAfterItsEnd() throws Exception {
     Host host = new Host(SystemPlatform.INSTANCE);
     host.release();
@@ -162,7 +166,9 @@ class HostTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("All Election instances in a process share a fixed set of threads, which terminate when the last Election is closed")
+  @DisplayName(
+      "All Election instances in a process share a fixed set of threads, which terminate when the"
+          + " last Election is closed")
   void sharedByAll() throws Exception {
     try (URLClassLoader loader = loader()) {
       List<AutoCloseable> elections = new ArrayList<>();

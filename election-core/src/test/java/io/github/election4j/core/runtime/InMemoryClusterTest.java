@@ -113,7 +113,9 @@ class InMemoryClusterTest {
   }
 
   @Test
-  @DisplayName("With yieldAfter(), leadership of an InMemoryCluster returns to the member with the highest priority")
+  @DisplayName(
+      "With yieldAfter(), leadership of an InMemoryCluster returns to the member with the highest"
+          + " priority")
   void leadershipReturns() throws Exception {
     Duration steady = Clusters.CALM.timing().maxElectionTimeout();
     try (InMemoryCluster cluster =

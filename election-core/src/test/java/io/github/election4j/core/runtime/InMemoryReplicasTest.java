@@ -91,7 +91,9 @@ class InMemoryReplicasTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("A replica interrupts a hanging call to its address supplier, and becomes leader after the next call succeeds")
+  @DisplayName(
+      "A replica interrupts a hanging call to its address supplier, and becomes leader after the"
+          + " next call succeeds")
   void surviveHangingSupplier() {
     AtomicBoolean first = new AtomicBoolean(true);
     AtomicBoolean interrupted = new AtomicBoolean();

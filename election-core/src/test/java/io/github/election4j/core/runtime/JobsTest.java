@@ -185,7 +185,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("runJobIfLeader() still runs jobs after a task has closed its own registration and thrown an exception")
+    @DisplayName(
+        "runJobIfLeader() still runs jobs after a task has closed its own registration and thrown"
+            + " an exception")
     void closedTaskDoesNotResign() throws Exception {
       Election leader = leaderWith(LONG);
       CompletableFuture<Registration> own = new CompletableFuture<>();
@@ -281,7 +283,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("When leadership is lost, runJobIfLeader() throws JobCutShortException even if the interrupt causes an IOException")
+    @DisplayName(
+        "When leadership is lost, runJobIfLeader() throws JobCutShortException even if the"
+            + " interrupt causes an IOException")
     void loss() {
       Election leader = leaderWith(LONG);
       FutureTask<Boolean> call = start(leader, this::workOverSocket);
@@ -294,7 +298,9 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName("A runJobIfLeader() job is interrupted immediately if leadership is lost during a hand-over")
+    @DisplayName(
+        "A runJobIfLeader() job is interrupted immediately if leadership is lost during a"
+            + " hand-over")
     void lossDuringHandOver() {
       Election leader = leaderWith(LONG);
       FutureTask<Boolean> call = start(leader, this::work);

@@ -51,7 +51,9 @@ class LossOrderTest {
   }
 
   @Test
-  @DisplayName("When leadership is lost, the Leadership object is invalidated first, then tasks are interrupted, and finally listeners are notified")
+  @DisplayName(
+      "When leadership is lost, the Leadership object is invalidated first, then tasks are"
+          + " interrupted, and finally listeners are notified")
   void order() {
     CompletableFuture<Thread> task = new CompletableFuture<>();
     CountDownLatch running = new CountDownLatch(3);

@@ -42,7 +42,9 @@ class ManyElectionsTest {
   @TempDir private Path directory;
 
   @Test
-  @DisplayName("Neither the thread count nor the heap usage grows while a cluster goes through many leader elections")
+  @DisplayName(
+      "Neither the thread count nor the heap usage grows while a cluster goes through many leader"
+          + " elections")
   void nothingGrows() throws Exception {
     try (InMemoryCluster cluster =
         InMemoryCluster.builder().members(3).each((id, builder) -> fast(builder)).start()) {

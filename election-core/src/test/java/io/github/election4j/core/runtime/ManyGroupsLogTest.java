@@ -31,7 +31,9 @@ class ManyGroupsLogTest {
   private static final int GROUPS = 100;
 
   @Test
-  @DisplayName("A process with many groups logs less than one line per group while it starts, fails to reach its peers, and closes")
+  @DisplayName(
+      "A process with many groups logs less than one line per group while it starts, fails to reach"
+          + " its peers, and closes")
   void deadPeer() throws Exception {
     Process process =
         OtherJvm.start(

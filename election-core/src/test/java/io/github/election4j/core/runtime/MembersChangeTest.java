@@ -148,7 +148,9 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName("If updateMembers() times out, the exception includes the current configuration, and the leader continues the change")
+  @DisplayName(
+      "If updateMembers() times out, the exception includes the current configuration, and the"
+          + " leader continues the change")
   void late() throws Exception {
     TimeoutException late =
         assertThrows(
@@ -162,7 +164,9 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName("If updateMembers() is interrupted, the exception includes the current configuration, and the call can be repeated")
+  @DisplayName(
+      "If updateMembers() is interrupted, the exception includes the current configuration, and the"
+          + " call can be repeated")
   void cancelled() throws Exception {
     FutureTask<List<Member>> change =
         new FutureTask<>(() -> leader.updateMembers(foundersAnd(ABSENT), FOR_EVER));
@@ -178,7 +182,9 @@ class MembersChangeTest {
   }
 
   @Test
-  @DisplayName("If leadership is lost during updateMembers(), the exception includes the configuration, and the next leader can finish the change")
+  @DisplayName(
+      "If leadership is lost during updateMembers(), the exception includes the configuration, and"
+          + " the next leader can finish the change")
   void leaderLost() throws Exception {
     FutureTask<List<Member>> change =
         new FutureTask<>(() -> leader.updateMembers(foundersAnd(ABSENT), FOR_EVER));

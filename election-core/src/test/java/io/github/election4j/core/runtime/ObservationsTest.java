@@ -133,7 +133,9 @@ class ObservationsTest {
   }
 
   @Test
-  @DisplayName("A blocking ElectionObserver does not delay electing a leader or closing the member, and receives the events later")
+  @DisplayName(
+      "A blocking ElectionObserver does not delay electing a leader or closing the member, and"
+          + " receives the events later")
   void blocked() throws Exception {
     CountDownLatch release = new CountDownLatch(1);
     Observed late = new Observed();
@@ -164,7 +166,9 @@ class ObservationsTest {
   }
 
   @Test
-  @DisplayName("An ElectionObserver is notified when a campaign starts, when a disk write completes, and when the campaign succeeds")
+  @DisplayName(
+      "An ElectionObserver is notified when a campaign starts, when a disk write completes, and"
+          + " when the campaign succeeds")
   void campaign() {
     Observed observed = observers.get(leader());
     Await.until("its gain is told", () -> gains(observed) > 0, () -> observed);

@@ -150,7 +150,9 @@ class OfflineRecoveryTest {
   }
 
   @Test
-  @DisplayName("Offline recovery refuses a member list that omits the state directory's owner, and reports the missing member id")
+  @DisplayName(
+      "Offline recovery refuses a member list that omits the state directory's owner, and reports"
+          + " the missing member id")
   void ownerMustStay() throws IOException {
     save("a");
     VoteRecord before = load("a");

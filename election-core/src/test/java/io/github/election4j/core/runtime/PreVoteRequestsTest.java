@@ -37,7 +37,9 @@ class PreVoteRequestsTest {
   }
 
   @Test
-  @DisplayName("A pre-vote that is still waiting for a CampaignLimiter permit does not delay heartbeats once the member is elected")
+  @DisplayName(
+      "A pre-vote that is still waiting for a CampaignLimiter permit does not delay heartbeats once"
+          + " the member is elected")
   void electedMeanwhile() {
     try (HandDrivenGroup member = new HandDrivenGroup(new NonBlockingVoteStore.Volatile())) {
       DriverParts.occupyAllCampaigns(member.parts().host().environment(), "b", "c");

@@ -129,7 +129,9 @@ class RehearsalTest {
   }
 
   @Test
-  @DisplayName("A process runs its warm-up elections once, after a leader is known, and the application's listener does not receive warm-up events")
+  @DisplayName(
+      "A process runs its warm-up elections once, after a leader is known, and the application's"
+          + " listener does not receive warm-up events")
   void rehearses() {
     prepare(() -> {});
     parts.blocking().start(true);

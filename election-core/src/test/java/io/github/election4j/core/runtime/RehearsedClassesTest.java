@@ -53,7 +53,9 @@ class RehearsedClassesTest {
   }
 
   @Test
-  @DisplayName("As a control, a failover without warm-up elections loads or links dozens of library classes and call sites")
+  @DisplayName(
+      "As a control, a failover without warm-up elections loads or links dozens of library classes"
+          + " and call sites")
   void notRehearsed(TestReporter reporter) throws Exception {
     List<String> met = met(false);
     long ours = met.stream().filter(RehearsedClassesTest::isOurs).count();

@@ -76,7 +76,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("A follower refuses a pre-vote shortly after an automatic heartbeat, and the transport keeps replying to heartbeats automatically")
+  @DisplayName(
+      "A follower refuses a pre-vote shortly after an automatic heartbeat, and the transport keeps"
+          + " replying to heartbeats automatically")
   void preVote() {
     Repeated heartbeat = follow();
     member.passUnnoticed(HandDrivenGroup.HEARTBEAT.multipliedBy(9));
@@ -135,7 +137,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("A follower stops its transport's automatic heartbeat replies when the leader is suspected to have failed, but not when another peer is")
+  @DisplayName(
+      "A follower stops its transport's automatic heartbeat replies when the leader is suspected to"
+          + " have failed, but not when another peer is")
   void otherPeerIsLost() {
     Repeated heartbeat = follow();
 
@@ -148,7 +152,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("While the transport repeats heartbeats automatically, the leader does not send extra heartbeats, and each reply renews the lease")
+  @DisplayName(
+      "While the transport repeats heartbeats automatically, the leader does not send extra"
+          + " heartbeats, and each reply renews the lease")
   void leader() {
     member.lead();
     ReplyReceiver toPeer = member.repeatTo("b", ended::incrementAndGet);
@@ -167,7 +173,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("A leader keeps its lease when the transport stops a long series of automatic heartbeats to a single peer")
+  @DisplayName(
+      "A leader keeps its lease when the transport stops a long series of automatic heartbeats to a"
+          + " single peer")
   void leaderGoesOn() {
     member.lead();
     ReplyReceiver toPeer = member.repeatTo("b", ended::incrementAndGet);
@@ -183,7 +191,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("While one peer receives automatic heartbeats, the leader stops calling another peer only if a crash is suspected and a call has failed")
+  @DisplayName(
+      "While one peer receives automatic heartbeats, the leader stops calling another peer only if"
+          + " a crash is suspected and a call has failed")
   void otherPeer() {
     member.lead();
     ReplyReceiver toB = member.repeatTo("b", ended::incrementAndGet);
@@ -232,7 +242,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("A leader resumes sending heartbeats itself if the transport reports the end of automatic heartbeats before reporting their start")
+  @DisplayName(
+      "A leader resumes sending heartbeats itself if the transport reports the end of automatic"
+          + " heartbeats before reporting their start")
   void endBeforeBeginning() {
     member.lead();
     member.repeatTo("b", ReplyReceiver::repliesNoMore, () -> {});
@@ -342,7 +354,9 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("After automatic heartbeats have been cancelled, a late automatic heartbeat does not reset the follower's election timeout")
+  @DisplayName(
+      "After automatic heartbeats have been cancelled, a late automatic heartbeat does not reset"
+          + " the follower's election timeout")
   void lateBeatOfEndedRepetition() {
     Repeated first = follow();
     member.hear(member.heartbeat("b", 7));

@@ -111,7 +111,9 @@ class ReplicaMoverTest {
   }
 
   @Test
-  @DisplayName("A replica that changes its address skips a listed address that is in use, and binds to the next listed address without delay")
+  @DisplayName(
+      "A replica that changes its address skips a listed address that is in use, and binds to the"
+          + " next listed address without delay")
   void takesAFreeAddress() throws Exception {
     Transport other = occupy(SECOND);
     Election replica =
@@ -125,7 +127,9 @@ class ReplicaMoverTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("A replica does not move to a listed local address while that address is in use, but moves once the address is free")
+  @DisplayName(
+      "A replica does not move to a listed local address while that address is in use, but moves"
+          + " once the address is free")
   void waitsForTheAddress() throws Exception {
     Transport other = occupy(SECOND);
     Election replica = start(replica(count -> List.of(count == 0 ? FIRST : SECOND)));

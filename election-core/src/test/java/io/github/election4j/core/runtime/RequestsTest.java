@@ -187,7 +187,9 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("A member accepts an Envelope only if the caller matches the Envelope's sender and presents that sender's identity")
+  @DisplayName(
+      "A member accepts an Envelope only if the caller matches the Envelope's sender and presents"
+          + " that sender's identity")
   void envelopes() {
     try (Election election = leading()) {
       String self = election.status().memberId();
@@ -236,7 +238,9 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("A leader carries out a request to update the members, and the reply lists the resulting members")
+  @DisplayName(
+      "A leader carries out a request to update the members, and the reply lists the resulting"
+          + " members")
   void updatesMembers() throws Exception {
     try (Election election = leading()) {
       OrderReply reply =
@@ -291,7 +295,9 @@ class RequestsTest {
   }
 
   @Test
-  @DisplayName("A running member answers a peer's request, but a failed or closed member refuses the request")
+  @DisplayName(
+      "A running member answers a peer's request, but a failed or closed member refuses the"
+          + " request")
   void answersPeers() throws Exception {
     TestStore store = new TestStore();
     Election election =

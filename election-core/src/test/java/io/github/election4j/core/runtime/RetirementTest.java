@@ -103,7 +103,9 @@ final class RetirementTest {
   }
 
   @Test
-  @DisplayName("After Election.retire(), a member that rejoins cannot vote if its peers have kept their old vote records (design, section 5)")
+  @DisplayName(
+      "After Election.retire(), a member that rejoins cannot vote if its peers have kept their old"
+          + " vote records (design, section 5)")
   void retiredMemberHasNoVote() throws Exception {
     Election keepsDirectoryOpen = start("b", "other", "b");
     do {

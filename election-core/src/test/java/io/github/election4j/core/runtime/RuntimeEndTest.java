@@ -77,7 +77,9 @@ class RuntimeEndTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("A member can be closed at any point during a leader election, even while all its requests hang")
+  @DisplayName(
+      "A member can be closed at any point during a leader election, even while all its requests"
+          + " hang")
   void atAnyInstant() {
     HangingTransport transport = new HangingTransport();
     SplittableRandom random = new SplittableRandom(42);

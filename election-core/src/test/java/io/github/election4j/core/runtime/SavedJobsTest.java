@@ -85,7 +85,8 @@ class SavedJobsTest {
   }
 
   @Test
-  @DisplayName("A restarted member still runs its jobs if its job records file cannot be read or replaced")
+  @DisplayName(
+      "A restarted member still runs its jobs if its job records file cannot be read or replaced")
   void unusableFile() throws IOException {
     live(1);
     Path file = directory.resolve("a/owner-jobs");

@@ -149,7 +149,9 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("A scheduled job is listed even on members that have not registered the job, and the next leader repeats an interrupted run")
+    @DisplayName(
+        "A scheduled job is listed even on members that have not registered the job, and the next"
+            + " leader repeats an interrupted run")
     void records() throws Exception {
       InMemoryCluster cluster =
           InMemoryCluster.builder()
@@ -364,7 +366,9 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("Like a task, a scheduled job runs with the registering thread's class loader and thread locals")
+    @DisplayName(
+        "Like a task, a scheduled job runs with the registering thread's class loader and thread"
+            + " locals")
     void context() throws Exception {
       Election leader = leaderWith(LONG);
       InheritableThreadLocal<String> tenant = new InheritableThreadLocal<>();
@@ -457,7 +461,9 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("Closing a scheduled job's registration interrupts the current run and frees the job's name for reuse")
+    @DisplayName(
+        "Closing a scheduled job's registration interrupts the current run and frees the job's name"
+            + " for reuse")
     void closesItsRegistration() {
       Election leader = leaderWith(LONG);
       CompletableFuture<ScheduledRun> started = new CompletableFuture<>();
@@ -473,7 +479,9 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("A runJobIfLeader() call with a scheduled job's name is skipped while the job is running, and otherwise counts as a run of the job")
+    @DisplayName(
+        "A runJobIfLeader() call with a scheduled job's name is skipped while the job is running,"
+            + " and otherwise counts as a run of the job")
     void runByHand() throws Exception {
       Election leader = leaderWith(LONG);
       startReport(leader);
@@ -498,7 +506,9 @@ class ScheduledJobsTest {
     }
 
     @Test
-    @DisplayName("A scheduled job never overlaps a runJobIfLeader() call with the same name, but can make that call from within its own run")
+    @DisplayName(
+        "A scheduled job never overlaps a runJobIfLeader() call with the same name, but can make"
+            + " that call from within its own run")
     void racesWithCalls() throws Exception {
       Election leader = leaderWith(LONG);
       AtomicInteger open = new AtomicInteger();

@@ -104,7 +104,8 @@ class ShutdownLogTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("After SIGTERM, log lines go to standard error if the JDK has already closed the log file")
+  @DisplayName(
+      "After SIGTERM, log lines go to standard error if the JDK has already closed the log file")
   void closedFile() throws Exception {
     String file = "java.util.logging.FileHandler.pattern=" + folder.resolve("log");
     assertCount(
@@ -127,7 +128,9 @@ class ShutdownLogTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @Tag("thorough")
-  @DisplayName("After SIGTERM, a StreamHandler subclass neither loses nor duplicates a log line, whether or not the handler closes its stream")
+  @DisplayName(
+      "After SIGTERM, a StreamHandler subclass neither loses nor duplicates a log line, whether or"
+          + " not the handler closes its stream")
   void streamHandler(boolean closes) throws Exception {
     assertCount(1, HAND_OVER, terminate(Hook.OWN, logging(CONSOLE), "-Dcloses=" + closes));
   }

@@ -117,7 +117,8 @@ class SideBySideTest {
   }
 
   @Test
-  @DisplayName("If one Election passed to startAll() cannot start, none of the others is left running")
+  @DisplayName(
+      "If one Election passed to startAll() cannot start, none of the others is left running")
   void allOrNone() throws Exception {
     List<ElectionBuilder> twice = Stream.of(0, 1, 0).map(group -> member("a", group, ALL)).toList();
     ElectionException refused =
@@ -129,7 +130,9 @@ class SideBySideTest {
   }
 
   @Test
-  @DisplayName("startAll() does not create any state directory if the last Election in the list has invalid settings")
+  @DisplayName(
+      "startAll() does not create any state directory if the last Election in the list has invalid"
+          + " settings")
   void checkedFirst() {
     List<ElectionBuilder> members =
         List.of(member("a", 0, ALL), member("a", 1, ALL).minimumQuorum(4));
@@ -140,7 +143,9 @@ class SideBySideTest {
   }
 
   @Test
-  @DisplayName("closeAll() closes the Election instances concurrently, so that no Election waits for another to close")
+  @DisplayName(
+      "closeAll() closes the Election instances concurrently, so that no Election waits for another"
+          + " to close")
   void endTogether() throws Exception {
     CountDownLatch running = new CountDownLatch(GROUPS);
     CyclicBarrier allInterrupted = new CyclicBarrier(GROUPS);

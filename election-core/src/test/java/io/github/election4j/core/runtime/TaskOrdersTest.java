@@ -102,7 +102,9 @@ class TaskOrdersTest {
   }
 
   @Test
-  @DisplayName("A task that tries to hand over after its member has lost leadership receives a NotLeaderException")
+  @DisplayName(
+      "A task that tries to hand over after its member has lost leadership receives a"
+          + " NotLeaderException")
   void notLeading() throws Exception {
     Leader before = Clusters.agreed(cluster);
     Election leader = cluster.member(before.id());

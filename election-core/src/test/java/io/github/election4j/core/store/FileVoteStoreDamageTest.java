@@ -75,7 +75,9 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("If the first record is written to both slots and only the second write is torn, FileVoteStore still loads the record")
+  @DisplayName(
+      "If the first record is written to both slots and only the second write is torn,"
+          + " FileVoteStore still loads the record")
   void tornSecondHalfOfFirstSave() throws Exception {
     FileVoteStore store = open();
     faults.tearWrite(1, 40);
@@ -139,7 +141,9 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("FileVoteStore refuses a file as damaged if the two slots' sequence numbers are not consecutive, which indicates a lost write")
+  @DisplayName(
+      "FileVoteStore refuses a file as damaged if the two slots' sequence numbers are not"
+          + " consecutive, which indicates a lost write")
   void lostWrite() throws Exception {
     saveAll(record(1), record(2));
     byte[] older = Files.readAllBytes(file());
@@ -162,7 +166,9 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("FileVoteStore refuses a record in a newer format, and reports that the record comes from a newer release")
+  @DisplayName(
+      "FileVoteStore refuses a record in a newer format, and reports that the record comes from a"
+          + " newer release")
   void newerFormat() throws Exception {
     saveAll(record(1));
     byte[] slot = save(3, record(1));
@@ -177,7 +183,9 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("After a save has failed on a full disk, FileVoteStore fails all later saves and keeps the previous record")
+  @DisplayName(
+      "After a save has failed on a full disk, FileVoteStore fails all later saves and keeps the"
+          + " previous record")
   void fullDisk() throws Exception {
     saveAll(record(1));
     FileVoteStore store = open();
@@ -231,7 +239,9 @@ final class FileVoteStoreDamageTest {
   }
 
   @Test
-  @DisplayName("A crash while the vote file is being created leaves no vote file, and the next start creates the file again")
+  @DisplayName(
+      "A crash while the vote file is being created leaves no vote file, and the next start creates"
+          + " the file again")
   void crashDuringCreation() throws Exception {
     for (int bytes = 0; bytes < VoteSlots.MIN_FILE_SIZE; bytes += 50_000) {
       faults.tearNextWrite(bytes);

@@ -47,7 +47,9 @@ final class RetiredVotesTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, MANY / 2})
   @Tag("thorough")
-  @DisplayName("If a write or fsync fails while groups are being retired, all or none of their records are removed, and no other vote is lost")
+  @DisplayName(
+      "If a write or fsync fails while groups are being retired, all or none of their records are"
+          + " removed, and no other vote is lost")
   void crashes(int remaining) throws Exception {
     for (int seed = 0; seed < 4; seed++) {
       boolean crashed = true;

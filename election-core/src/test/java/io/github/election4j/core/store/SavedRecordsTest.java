@@ -124,7 +124,9 @@ class SavedRecordsTest {
   }
 
   @Test
-  @DisplayName("The job records file keeps a group's records while the group is not open, and removes them when the group is retired")
+  @DisplayName(
+      "The job records file keeps a group's records while the group is not open, and removes them"
+          + " when the group is retired")
   void otherGroups() {
     open("b", IDENTITY).onChanged(SECOND);
     saved.close("b").join();

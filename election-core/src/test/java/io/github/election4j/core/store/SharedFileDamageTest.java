@@ -192,7 +192,9 @@ final class SharedFileDamageTest {
   }
 
   @Test
-  @DisplayName("A flipped bit in the newest update of a shared vote file causes a warning, even if unused space is not marked with the fill pattern")
+  @DisplayName(
+      "A flipped bit in the newest update of a shared vote file causes a warning, even if unused"
+          + " space is not marked with the fill pattern")
   void flippedBitsWithoutFiller() throws Exception {
     Disk disk = fileWithoutFiller();
     assertEquals(2, term(open(disk)));

@@ -85,7 +85,9 @@ final class SharedVotesTest {
   }
 
   @Test
-  @DisplayName("Pending vote records of groups that share a state directory are written in one batch, and can all be loaded again")
+  @DisplayName(
+      "Pending vote records of groups that share a state directory are written in one batch, and"
+          + " can all be loaded again")
   void oneForceForMany() throws Exception {
     HeldDisk disk = new HeldDisk();
     List<FileVoteStore> stores = new ArrayList<>();

@@ -37,7 +37,9 @@ final class VoteSlotsTest {
   private final Map<String, VoteRecord> durable = new HashMap<>();
 
   @Test
-  @DisplayName("A vote file does not lose a durable record if a write fails at any point and is followed by a power failure")
+  @DisplayName(
+      "A vote file does not lose a durable record if a write fails at any point and is followed by"
+          + " a power failure")
   void everyCrash() throws Exception {
     for (int seed = 0; seed < ROUNDS; seed++) {
       try {
@@ -123,7 +125,9 @@ final class VoteSlotsTest {
           + "0000002a";
 
   @Test
-  @DisplayName("A vote file with a single group is byte-for-byte identical to the file that preview release 1 wrote")
+  @DisplayName(
+      "A vote file with a single group is byte-for-byte identical to the file that preview release"
+          + " 1 wrote")
   void oneElection() throws Exception {
     CachedFile file = newFile("orders");
     ConfigurationMember member = new ConfigurationMember("a", "h:1", 1, true, 42);
@@ -143,7 +147,9 @@ final class VoteSlotsTest {
   }
 
   @Test
-  @DisplayName("A vote file with several groups has format version 2, so that older releases recognize the file as too new")
+  @DisplayName(
+      "A vote file with several groups has format version 2, so that older releases recognize the"
+          + " file as too new")
   void olderReleases() throws Exception {
     CachedFile file = newFile("g0");
     VoteSlots slots = new VoteSlots(PATH, file);

@@ -24,7 +24,9 @@ class EligibilityTest {
 
   @ParameterizedTest(name = "the builder says {0}")
   @ValueSource(booleans = {true, false})
-  @DisplayName("If a member's eligibility is set before startup, the state machine starts with that value instead of the builder's value")
+  @DisplayName(
+      "If a member's eligibility is set before startup, the state machine starts with that value"
+          + " instead of the builder's value")
   void callBeforeTheStart(boolean atStart) {
     eligibility.set(Reason.APPLICATION, atStart);
     assertEquals(new Input.Started(!atStart), eligibility.start(atStart));
@@ -32,7 +34,9 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("A member becomes eligible to lead again only after every reason for its ineligibility has been cleared")
+  @DisplayName(
+      "A member becomes eligible to lead again only after every reason for its ineligibility has"
+          + " been cleared")
   void needsNoReason() {
     eligibility.start(false);
     eligibility.set(Reason.TASK_HANGS, true);

@@ -41,7 +41,9 @@ class SerialExecutorTest {
   }
 
   @Test
-  @DisplayName("If a step submits another step, SerialExecutor runs the new step after the current step has finished")
+  @DisplayName(
+      "If a step submits another step, SerialExecutor runs the new step after the current step has"
+          + " finished")
   void fromWithin() {
     executor.execute(
         () -> {
@@ -62,7 +64,9 @@ class SerialExecutorTest {
   }
 
   @Test
-  @DisplayName("While a step is blocked, SerialExecutor queues further steps without blocking their submitters, and runs those steps later")
+  @DisplayName(
+      "While a step is blocked, SerialExecutor queues further steps without blocking their"
+          + " submitters, and runs those steps later")
   void nobodyWaits() {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch end = new CountDownLatch(1);

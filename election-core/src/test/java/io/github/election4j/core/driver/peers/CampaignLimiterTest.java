@@ -54,7 +54,9 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("A campaign that requested a permit from CampaignLimiter several times sends its pre-votes only once")
+  @DisplayName(
+      "A campaign that requested a permit from CampaignLimiter several times sends its pre-votes"
+          + " only once")
   void permits() {
     List<Permit> permits = requested(maxPermits + 1);
     Permit last = permits.getLast();
@@ -84,7 +86,9 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("Releasing one CampaignLimiter permit runs 20,000 queued campaigns in sequence if each campaign finishes immediately")
+  @DisplayName(
+      "Releasing one CampaignLimiter permit runs 20,000 queued campaigns in sequence if each"
+          + " campaign finishes immediately")
   void endAtOnce() {
     List<Permit> first = requested(maxPermits);
     for (int i = 0; i < 20_000; i++) {
@@ -95,7 +99,9 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("A CampaignLimiter permit expires if no reply arrives in time, and releasing the expired permit has no effect")
+  @DisplayName(
+      "A CampaignLimiter permit expires if no reply arrives in time, and releasing the expired"
+          + " permit has no effect")
   void expire() {
     List<Permit> hanging = requested(maxPermits);
     requested(maxPermits + 1);
@@ -107,7 +113,9 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("CampaignLimiter serves groups that prefer this member as leader first, then other first attempts, and finally retries")
+  @DisplayName(
+      "CampaignLimiter serves groups that prefer this member as leader first, then other first"
+          + " attempts, and finally retries")
   void order() {
     List<String> order = new ArrayList<>();
     // No campaign here has a pre-vote left to send, so each ends at once.
@@ -127,7 +135,9 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("A campaign releases its CampaignLimiter permit immediately if there are no pre-vote requests left to send")
+  @DisplayName(
+      "A campaign releases its CampaignLimiter permit immediately if there are no pre-vote requests"
+          + " left to send")
   void nothingToSend() {
     Permit permit = newPermit(() -> false);
     permit.request(PEERS, true, EXPIRY);
@@ -135,7 +145,9 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("CampaignLimiter does not make a campaign wait behind campaigns that contact different peers, because those peers may hang")
+  @DisplayName(
+      "CampaignLimiter does not make a campaign wait behind campaigns that contact different peers,"
+          + " because those peers may hang")
   void otherPeers() {
     requested(10 * maxPermits);
     Permit other = newPermit(() -> true);

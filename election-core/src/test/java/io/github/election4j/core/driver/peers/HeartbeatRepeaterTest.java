@@ -140,7 +140,9 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName("The latest heartbeat confirmations from all peers reach the state machine once, combined into a single input")
+  @DisplayName(
+      "The latest heartbeat confirmations from all peers reach the state machine once, combined"
+          + " into a single input")
   void acks() {
     repeatTo("b", "c");
     assertFalse(beats.hasNewAcks());
@@ -165,7 +167,9 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName("After automatic heartbeats have been cancelled, a late confirmation does not renew the lease")
+  @DisplayName(
+      "After automatic heartbeats have been cancelled, a late confirmation does not renew the"
+          + " lease")
   void late() {
     show(view(views.current().lease(), "a", "b", "c"));
     repeatTo("b");
@@ -184,7 +188,9 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName("HeartbeatRepeater considers a state machine stalled if it has not run for more than five lease durations")
+  @DisplayName(
+      "HeartbeatRepeater considers a state machine stalled if it has not run for more than five"
+          + " lease durations")
   void stalled() {
     beats.markRunning(start);
 

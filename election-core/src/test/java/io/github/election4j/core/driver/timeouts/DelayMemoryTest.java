@@ -51,7 +51,8 @@ class DelayMemoryTest {
 
   @ParameterizedTest
   @CsvSource({"EXPIRY", "LEADER"})
-  @DisplayName("A delay that caused a loss of leadership affects the adaptive timeouts for two minutes")
+  @DisplayName(
+      "A delay that caused a loss of leadership affects the adaptive timeouts for two minutes")
   void remembersALoss(Delay.Kind kind) {
     add(kind, 300, 0);
 
@@ -59,7 +60,9 @@ class DelayMemoryTest {
   }
 
   @Test
-  @DisplayName("When a delay recurs, the shorter of the two delays affects the adaptive timeouts for five minutes")
+  @DisplayName(
+      "When a delay recurs, the shorter of the two delays affects the adaptive timeouts for five"
+          + " minutes")
   void recurs() {
     add(Delay.Kind.TIMER, 100, 0);
     add(Delay.Kind.TIMER, 500, 200);
@@ -103,7 +106,9 @@ class DelayMemoryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  @DisplayName("DelayMemory remembers every delay in a long random series for at least 29 seconds, using fewer than 150 entries")
+  @DisplayName(
+      "DelayMemory remembers every delay in a long random series for at least 29 seconds, using"
+          + " fewer than 150 entries")
   void staysSmall(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     for (long millis = 0; millis < 900_000; millis += 50) {

@@ -32,7 +32,9 @@ class DelayTrackerTest {
   }
 
   @Test
-  @DisplayName("Each running Election instance adds 2 ms to the delay that DelayTracker estimates for the process")
+  @DisplayName(
+      "Each running Election instance adds 2 ms to the delay that DelayTracker estimates for the"
+          + " process")
   void expectsADelayOfManyElections() {
     for (int election = 0; election < 45; election++) {
       delays.onElectionStarted();

@@ -36,7 +36,9 @@ class OutageRisksTest {
     "111, 123, false, none",
     "112, 123, true, none"
   })
-  @DisplayName("A risk is reported if most voters are in one zone or, when zones are not configured, on one node or in one address range")
+  @DisplayName(
+      "A risk is reported if most voters are in one zone or, when zones are not configured, on one"
+          + " node or in one address range")
   void countsBoth(String subnets, String zones, boolean named, String expected) {
     List<ConfigurationMember> voters = new ArrayList<>();
     for (int index = 0; index < 3; index++) {

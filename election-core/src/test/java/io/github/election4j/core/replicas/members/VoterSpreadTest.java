@@ -90,7 +90,9 @@ class VoterSpreadTest {
   }
 
   @Test
-  @DisplayName("Two replicas in different zones are considered further apart than two replicas in different address ranges of one zone")
+  @DisplayName(
+      "Two replicas in different zones are considered further apart than two replicas in different"
+          + " address ranges of one zone")
   void zonesComeFirst() {
     Location one = Location.of("10.0.0.1:7400", 1);
     assertTrue(
