@@ -73,8 +73,8 @@ public final class Loggers {
   public static boolean isJvmShuttingDown() {
     try {
       // The JDK has no method to query the shutdown state, but removeShutdownHook throws during a
-      // shutdown. Otherwise
-      // the call has no effect, because the current thread is not a registered hook.
+      // shutdown. Otherwise the call has no effect, because the current thread is not a registered
+      // hook.
       Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
       return false;
     } catch (IllegalStateException shuttingDown) {

@@ -126,8 +126,7 @@ public final class RecordLeader {
     tryEndRead();
     // Keep the old configuration while a peer's records are still being read. The previous leader
     // has the newest records, and a leader that is shutting down may be removed from the
-    // configuration
-    // before its reply arrives.
+    // configuration before its reply arrives.
     if (!isReading() || !awaitsAnswer()) {
       setConfiguration(current, nowNanos);
     }

@@ -150,8 +150,7 @@ public final class RecordStore {
         Predicate<JobRecord> evictable =
             old -> bytes > MAX_BYTES / 10 * 9 && !isKept.test(old.name());
         // Evict the closed records (see JobRecord.isClosed) first, because losing any other record
-        // can cause a tick
-        // to run twice.
+        // can cause a tick to run twice.
         removeIf(evictable.and(JobRecord::isClosed));
         removeIf(evictable);
       }

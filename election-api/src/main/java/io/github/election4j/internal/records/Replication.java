@@ -131,11 +131,10 @@ public final class Replication {
       wanted |= members.configuration().names(sender);
       return RecordMessage.of(Kind.PROBE, request.term(), 0);
     }
-    // Safety: terms only increase. So a member that has answered a new leader's READ rejects
-    // every APPEND from an earlier leader. Otherwise the earlier leader could start a tick that is
+    // Safety: terms only increase. So a member that has answered a new leader's READ rejects every
+    // APPEND from an earlier leader. Otherwise the earlier leader could start a tick that is
     // missing from the new leader's records. A READ is accepted before the new leader's first
-    // heartbeat, because
-    // a previous leader that is shutting down may never receive that heartbeat.
+    // heartbeat, because a previous leader that is shutting down may never receive that heartbeat.
     boolean mayAsk =
         request.kind() == Kind.READ
             ? members.configuration().names(sender)

@@ -105,8 +105,7 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
     Map<String, MemberAnswer> answers = new LinkedHashMap<>();
     List<Member> next = client.members();
     // Replies from newly discovered members may reveal more members. MAX_ROUNDS ends the loop even
-    // if the cluster
-    // keeps growing.
+    // if the cluster keeps growing.
     for (int round = 0; round < MAX_ROUNDS && !next.isEmpty(); round++) {
       Map<String, Member> found = new LinkedHashMap<>();
       for (MemberAnswer answer : query(client.with(next, client.timeout()), query).answers()) {

@@ -131,8 +131,7 @@ public final class JobStory implements Run {
   private void awaitMembers(Application application) {
     awaitRightMembers(application);
     // The design assumes that the clocks are accurate to within the age of the last cluster. A
-    // crash
-    // of all replicas in a younger cluster could make the terms decrease.
+    // crash of all replicas in a younger cluster could make the terms decrease.
     long nanos = Math.max(random.nextLong(12 * SECOND), history.plan.skewNanos());
     timeline().runUntil(timeline().now() + nanos);
   }
