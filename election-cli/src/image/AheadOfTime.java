@@ -21,28 +21,29 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Makes the ahead-of-time cache of an image (JEP 483 and 514): classes that are loaded and linked
- * already, as one member needed them that led, handed over, noticed a death and led again. A
- * process with it starts sooner, and its first election, which else waits for some ninety classes
- * and their lambdas, takes half as long. The build runs this as a source file.
+ * Creates the ahead-of-time caches of an image (JEP 483 and 514), which contain classes that are
+ * already loaded and linked. The build runs this class as a source file.
  *
- * <p>Members with TLS have a cache of their own, because its classes take 6 MiB of memory and their
- * first handshake costs most of all. A third one, of one {@code status}, serves the other
- * subcommands, which need a third of these classes. All lie beside the image, not in it: it works
- * without, and is small.
+ * <p>The main cache is recorded from a member that leads, hands over, detects a crash and leads
+ * again. With that cache a process starts sooner, and its first election takes half as long,
+ * because the election would otherwise load about ninety classes and their lambdas.
+ *
+ * <p>Members with TLS have a separate cache, because the TLS classes take 6 MiB of memory and the
+ * first handshake is the slowest step. A third cache is recorded from {@code status} for the other
+ * subcommands, which need only a third of the classes. The caches are optional, so they are stored
+ * next to the image to keep the image small.
  */
 final class AheadOfTime {
 
-  /** The first release whose caches hold lambdas, and are made in one go. */
+  /** The first JDK release whose caches contain lambdas and can be created in a single run. */
   private static final int FIRST_RELEASE = 25;
 
-  /** Far beyond what anything here takes. */
   private static final long TIMEOUT_SECONDS = 60;
 
-  /** How often a hand-over is asked for that is refused; each time a process is started. */
+  /** The maximum number of attempts at a hand-over. Each attempt starts a process. */
   private static final int ATTEMPTS = 20;
 
-  /** As tls.md has it, but for one certificate that names all three. */
+  /** The keytool commands of tls.md, except that the three members share one certificate. */
   private static final List<String> CERTIFICATES =
       List.of(
           "-genkeypair -alias ca -dname CN=ca -ext bc:critical -keyalg EC -groupname secp256r1",
@@ -78,7 +79,7 @@ final class AheadOfTime {
     new AheadOfTime(image, args[1], true).make(folder, "tls.aot", AheadOfTime::recordMember);
   }
 
-  /** Has a process write a cache, with a directory for the state of the members. */
+  /** Runs a process that writes {@code cache}. The members store their votes in {@code state}. */
   private interface Recording {
     void record(AheadOfTime with, Path cache, Path state) throws Exception;
   }
@@ -119,7 +120,8 @@ final class AheadOfTime {
   }
 
   /**
-   * The third is a witness, so that the recorded member alone can win when the second is killed.
+   * Records member "a". Member "c" is a witness, so only "a" can win the election after "b" is
+   * killed.
    */
   private void recordMember(Path cache, Path state) throws Exception {
     if (tls) {
@@ -134,13 +136,14 @@ final class AheadOfTime {
       recorded.await("leadership-lost");
       other.process.destroyForcibly();
       recorded.await("leadership-gained");
-      // Not by a signal: on Windows Process.destroy kills the JVM before it writes the cache.
+      // Stop the member by closing its input, because on Windows Process.destroy kills the JVM
+      // before the cache is written.
       recorded.process.getOutputStream().close();
       recorded.awaitEnd();
     }
   }
 
-  /** Of a member alone. */
+  /** Records {@code status} as it queries a cluster of one member. */
   private void recordStatus(Path cache, Path state) throws Exception {
     List<String> member = List.of("--member", members.getFirst());
     List<String> running = new ArrayList<>(java);
@@ -195,7 +198,7 @@ final class AheadOfTime {
     return new Running(words);
   }
 
-  /** A command of the image about these members. */
+  /** Returns the command line for a subcommand, with the options for the members and for TLS. */
   private List<String> command(Path state, String... arguments) {
     List<String> words = new ArrayList<>(java);
     words.addAll(List.of(arguments));
@@ -208,7 +211,10 @@ final class AheadOfTime {
     return words;
   }
 
-  /** As an operator does. Right after a start it is refused: nobody leads, or is ready. */
+  /**
+   * Runs {@code transfer} until it succeeds. Just after the start, a transfer is refused because
+   * there is no leader yet or the target is not ready.
+   */
   private void transferTo(String id, Path state) throws Exception {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       try (Running operator = new Running(command(state, "transfer", "--to", id))) {
@@ -228,7 +234,7 @@ final class AheadOfTime {
     }
   }
 
-  /** A process, and what it prints. Closing it kills it. */
+  /** A process and its output. {@link #close} kills the process. */
   private static final class Running implements AutoCloseable {
 
     private final Process process;
@@ -249,7 +255,7 @@ final class AheadOfTime {
       }
     }
 
-    /** Takes lines until one holds a text. */
+    /** Consumes the output up to the first line that contains {@code text}. */
     void await(String text) throws InterruptedException {
       List<String> taken = new ArrayList<>();
       Optional<String> line = lines.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -128,7 +128,7 @@ public sealed interface ElectionEvent {
    * If the leadership ended in a hand-over, the lease was therefore not released.
    *
    * @param term the term in which the task started
-   * @param overrun the time since the task was interrupted
+   * @param overrun the time since the grace period began
    * @since 0.1
    */
   record TaskOverrun(long term, Duration overrun) implements ElectionEvent {

@@ -202,8 +202,9 @@ final class TimingChoice {
   }
 
   /**
-   * Returns the scale for the heartbeat interval. If the lease was scaled by less than the election
-   * timeout, the lease's scale applies, because a shorter lease needs more frequent heartbeats.
+   * Returns the scale factor for the heartbeat interval, which is normally the election timeout's
+   * factor. If the lease's factor is smaller, that factor applies, because a shorter lease needs
+   * more frequent heartbeats.
    */
   private Scale heartbeatScale(Scale scale) {
     return scale(lease, baseLease).filter(scale::isAtLeast).orElse(scale);

@@ -23,7 +23,7 @@ import java.util.Map;
  * <p>A transport retries an unreachable peer on the next call, with a backoff of at most half a
  * second after the failed attempt. A member that bootstraps a cluster relies on this bound. Such a
  * member may have lost its record of an existing cluster, so it gives that cluster's leader time to
- * make contact: half a second plus a lengthened election timeout.
+ * make contact. That wait allows half a second for the backoff, plus the time for two calls.
  *
  * @since 0.1
  */

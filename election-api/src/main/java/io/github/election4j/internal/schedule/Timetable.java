@@ -333,8 +333,8 @@ public final class Timetable {
       for (JobState job : jobs.values()) {
         plan(job, now);
         if (job.nanosUntilReady(now) <= 0 && openNames.ownerOf(job.name).isEmpty()) {
-          // A tick that became due while the records were being read belongs to this leadership,
-          // and must not replace a tick that was missed earlier.
+          // Normally only the latest due tick runs. Pin the latest tick that was missed before this
+          // leadership, so that it runs even if another tick became due during the read.
           callSchedule(
               job,
               now,

@@ -64,8 +64,8 @@ class ApplicationsTest extends PlayedReplicas {
   @ParameterizedTest
   @CsvSource({"60, true", "1, false"})
   @DisplayName(
-      "A replica joins a leader that is not on the replica list only if referred by a process of"
-          + " the same application")
+      "A replica joins an unlisted leader only if the listed peer that reports the leader"
+          + " has been up long enough to rule out a stale lookup")
   void followsOwnMember(long uptime, boolean joins) {
     listed = "b";
     reports(

@@ -31,8 +31,8 @@ class OperatorCallTest {
   @ParameterizedTest
   @CsvSource({"0, false, 1", "1, false, 2", "9, false, 4", "1, true, 2"})
   @DisplayName(
-      "Without TLS, an operator's client does not retry a refused handshake unless it was slow,"
-          + " and makes at most four attempts")
+      "Without TLS, an operator's client retries a refused handshake only if the"
+          + " handshake was slow, and makes at most four attempts")
   void repeatsSlowHandshake(int slow, boolean silently, int attempts) throws Exception {
     try (ServerSocket member = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       Thread.startVirtualThread(new FutureTask<>(() -> refuseAll(member, slow, silently), true));

@@ -255,7 +255,7 @@ class KeyPairFileTest {
         "\uFEFF",
         " \t"
       })
-  @DisplayName("A PEM block is read if it follows a comment or is indented")
+  @DisplayName("A PEM block is read even if it follows a comment or is indented")
   void readsBlocksBehindComments(String before) throws Exception {
     Path file = write((before + issued.certificatePem()).repeat(2));
     assertEquals(2, KeyPairFile.certificates(file).size());
