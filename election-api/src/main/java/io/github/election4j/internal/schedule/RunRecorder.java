@@ -97,6 +97,14 @@ final class RunRecorder {
         reportUnfinished(leader, record, Outcome.INTERRUPTED, now);
       }
     }
+  }
+
+  /**
+   * Records the runs that started during the read. The jobs must be planned first. Otherwise, a run
+   * by hand would give a new job a record, and {@code atLeastOnceWithin} would skip its latest
+   * tick.
+   */
+  void onPlanned(RecordLeader leader) {
     List<Runnable> writes = deferred.values().stream().flatMap(List::stream).toList();
     deferred.clear();
     if (deferredTerm == leader.term()) {

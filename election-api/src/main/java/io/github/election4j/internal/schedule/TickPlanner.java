@@ -43,8 +43,8 @@ final class TickPlanner {
   }
 
   /**
-   * Plans the job's next tick. {@code mayRepeat} is false while a run of the job is under way in
-   * this process, because that run may still finish.
+   * Plans the job's next tick. {@code mayRepeat} is false while a scheduled run of the job is under
+   * way in this process, because that run may still finish.
    */
   void plan(JobState job, boolean mayRepeat, Now now) {
     Optional<JobRecord> known = store.find(job.name);
@@ -72,8 +72,10 @@ final class TickPlanner {
     job.ticks.planAfter(covered, now);
     Plan plan = record.plan().covering(covered, job.schedule.next(covered));
     boolean isSameSchedule = hasSameSchedule(job, record.plan());
-    boolean isUnchanged = isSameSchedule && record.hasTicksOf(job.description);
-    if (record.nextTick().isPresent() && !isSameSchedule) {
+    boolean isSameText = record.hasTicksOf(job.description);
+    boolean isUnchanged = isSameSchedule && isSameText;
+    // The record of a closed registration has no next tick, so only its text can be compared.
+    if (record.nextTick().isPresent() ? !isSameSchedule : !isSameText) {
       reportOtherSchedule(job, record, plan, now);
     }
     record =
@@ -121,7 +123,7 @@ final class TickPlanner {
         plan.covered(),
         "has a different schedule on this leader. The next tick was %s (%s), and is now %s (%s).%s"
             .formatted(
-                recorded.nextTick().orElseThrow(),
+                recorded.nextTick().map(Instant::toString).orElse("not planned"),
                 recorded.schedule(),
                 plan.next().map(Instant::toString).orElse("none"),
                 job.description,

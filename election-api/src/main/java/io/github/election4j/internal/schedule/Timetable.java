@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Decides which of a member's scheduled jobs start, and when (design, section 10). The caller
@@ -343,6 +344,7 @@ public final class Timetable {
                       Collections.max(List.of(now.wallAt(gainedNanos), job.added(now)))));
         }
       }
+      recorder.onPlanned(leader);
       for (JobRecord record : store.inOrder()) {
         Optional<Instant> tick = record.nextTick();
         if (tick.isEmpty() || jobs.containsKey(record.name()) || record.hasFixedDelay()) {
@@ -365,13 +367,27 @@ public final class Timetable {
             job,
             now,
             () -> {
-              planner.get().plan(job, openNames.ownerOf(job.name).isEmpty(), now);
+              planner.get().plan(job, !mayFinishTick(job.name), now);
               if (job.onPlanned()) {
                 runner.onScheduleRecovered(job.name);
               }
               enqueue(job, now);
             });
       }
+    }
+
+    /**
+     * Returns whether a run in this process may still finish the job's open tick. A call of {@code
+     * runJobIfLeader} finishes no tick, but it may have acquired the name from a scheduled run
+     * whose end has not been reported yet.
+     */
+    private boolean mayFinishTick(String name) {
+      Predicate<StartedRun> isScheduled =
+          run -> run.name().equals(name) && run.cause() != Cause.CALL;
+      return openNames
+          .ownerOf(name)
+          .filter(owner -> isScheduled.test(owner) || runs.stream().anyMatch(isScheduled))
+          .isPresent();
     }
 
     /**

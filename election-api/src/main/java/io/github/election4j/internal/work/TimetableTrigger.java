@@ -198,7 +198,9 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
 
   @Override
   public void onHoldLost() {
-    worker.submit(() -> {});
+    // Stop the timetable before the later tasks of the same batch. Otherwise, a job that is closed
+    // just after the leadership has ended would be recorded as closed by the leader.
+    worker.submit(() -> beforeUpdate(host.now()));
   }
 
   // ---- on the worker

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the timetable of a sole voter, whose job records survive from one leadership to the next.
@@ -71,6 +72,12 @@ class TimetableTest {
   private long wallOffset;
   private long pollAt;
   private long released = -1;
+
+  /** Delivers the leader's messages, in the tests that have other voters. */
+  private Runnable exchange = () -> {};
+
+  /** The term that the latest delivered message has marked as final, or 0. */
+  private long completeTerm;
 
   private Timetable newTimetable() {
     names = new OpenNames();
@@ -200,6 +207,7 @@ class TimetableTest {
       endRuns(JobStatus.Outcome.SUCCEEDED, at -> at == time);
       while (pollAt <= time) {
         pollAt = time + Math.ceilDiv(timetable.poll(now()), MILLI);
+        exchange.run();
       }
     }
   }
@@ -951,5 +959,119 @@ class TimetableTest {
     passTo(failoverAt + 10);
 
     assertTrue(warnings.getFirst().contains(expected), warnings::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName("A missed or unfinished tick runs even if the leadership begins with a manual run")
+  void runsAfterCall(boolean hasStarted) {
+    Schedule schedule = every(60_000).atLeastOnceWithin(Duration.ofSeconds(30));
+    add("report", schedule, 5_000);
+    if (hasStarted) {
+      lead();
+    }
+    passTo(100);
+    crash();
+    add("report", schedule, 5_000);
+    lead();
+    StartedRun call = call("report");
+    assertTrue(names.tryAcquire(call));
+    timetable.onCallStarted(call);
+    ends.put(call, 200L);
+    passTo(300);
+
+    assertEquals(hasStarted ? List.of(0L, 200L) : List.of(200L), starts("report"));
+    assertEquals(0, ticks("report").getLast());
+  }
+
+  @Test
+  @DisplayName(
+      "A finished run is not repeated if a manual run starts before its end has been recorded")
+  void callBeforeRecordedEnd() {
+    Schedule schedule = every(60_000).atLeastOnceWithin(Duration.ofSeconds(30));
+    add("report", schedule, 100);
+    lead();
+    passTo(100);
+    ends.keySet().forEach(StartedRun::markEnded);
+    StartedRun call = call("report");
+    assertTrue(names.tryAcquire(call));
+    timetable.remove("report");
+    add("report", schedule, 100);
+    passTo(101);
+    timetable.onCallStarted(call);
+    ends.put(call, 200L);
+    passTo(300);
+
+    assertEquals(List.of(new Run("report", 0, 0)), runs);
+  }
+
+  @Test
+  @DisplayName(
+      "A leader warns if a job is registered again with a schedule that makes a past tick due")
+  void rescheduledOnLeader() {
+    Duration window = Duration.ofSeconds(30);
+    add("report", every(60_000).atLeastOnceWithin(window), 5);
+    lead();
+    passTo(25_000);
+    timetable.remove("report");
+    add("report", every(20_000).atLeastOnceWithin(window), 5);
+    passTo(25_100);
+
+    assertEquals(List.of(0L, 20_000L), ticks("report"));
+    assertEquals(1, warnings.size());
+    assertTrue(warnings.getFirst().contains("That tick has passed"), warnings::toString);
+  }
+
+  /**
+   * Leads the voters "a", "b" and "c", with a job whose first run starts at the time 0. Voter "c"
+   * never replies.
+   */
+  private void leadWithSilentVoter(long runMillis) {
+    RecordStore copy = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
+    Replication follower = new Replication(copy, new LegacyMembers());
+    add("report", every(60_000).atLeastOnceWithin(Duration.ofSeconds(30)), runMillis);
+    lead();
+    Members own = new Members("a", term, Optional.of("a"), TestRecords.voters(2, "a", "b", "c"));
+    Members other = new Members("b", term, Optional.of("a"), own.configuration());
+    replication.update(own, nanos(time), now().wall());
+    follower.update(other, nanos(time), now().wall());
+    exchange =
+        () ->
+            replication.poll(
+                own,
+                nanos(time),
+                call -> {
+                  if (call.peer().equals("b")) {
+                    call.receiver()
+                        .onReply(follower.answer("a", call.request(), other), nanos(time));
+                    completeTerm = call.request().memory().completeTerm();
+                    pollAt = time;
+                  }
+                });
+    passTo(1_000);
+  }
+
+  @Test
+  @DisplayName("A voter that does not confirm the final job records delays a hand-over by 30 ms")
+  void waitsForLastVoter() {
+    leadWithSilentVoter(5);
+    handOver();
+    passTo(2_000);
+
+    assertEquals(1_030, released);
+  }
+
+  @Test
+  @DisplayName(
+      "If a run outlasts a hand-over, the leader sends its final job records at the interrupt")
+  void flushesAtInterrupt() {
+    leadWithSilentVoter(60_000);
+    handOver();
+    passTo(14_500);
+    assertEquals(0, completeTerm);
+
+    passTo(14_501);
+    assertEquals(term, completeTerm);
+    assertEquals(-1, released);
   }
 }

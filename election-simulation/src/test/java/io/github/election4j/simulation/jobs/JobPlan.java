@@ -203,6 +203,7 @@ record JobPlan(
   /** Jobs whose runs are repeated or given up after most crashes, and a poller that starts late. */
   static JobPlan ofRepetitions(RandomGenerator random) {
     Shape slow = every(20 * SECOND, 12 * SECOND);
+    Shape medium = every(20 * SECOND, 2_900 * MILLISECOND);
     Shape quick = every(20 * SECOND, 10 * MILLISECOND);
     Shape poller = delayed(100 * MILLISECOND, MILLISECOND);
     Duration longTime = Duration.ofMinutes(10);
@@ -210,10 +211,12 @@ record JobPlan(
         List.of(
             plain("slow", slow, slow.schedule().atLeastOnceWithin(longTime)),
             plain("urgent", slow, slow.schedule().atLeastOnceWithin(Duration.ofSeconds(5))),
+            plain("medium", medium, medium.schedule().atLeastOnceWithin(longTime)),
             plain("quick", quick, quick.schedule().atLeastOnceWithin(longTime)),
             plain("poller", poller, poller.schedule().withInitialDelay(Duration.ofSeconds(15))));
     Day day = Day.values()[random.nextInt(Day.values().length)];
-    return new JobPlan(day, 0, 5 * MILLISECOND, 0, Long.MAX_VALUE, false, false, jobs);
+    return new JobPlan(
+        day, 0, 5 * MILLISECOND, 0, Long.MAX_VALUE, random.nextBoolean(), false, jobs);
   }
 
   private static Job plain(String name, Shape shape, Schedule schedule) {

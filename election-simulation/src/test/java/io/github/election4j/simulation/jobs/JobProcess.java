@@ -235,12 +235,16 @@ public final class JobProcess implements TaskLauncher {
     platform.runAfter(
         random.nextLong(leftInBurst > 0 ? 3 * MILLISECOND : 4 * SECOND),
         () -> {
-          List<Job> quick = jobs().stream().filter(job -> job.runNanos() < 3 * SECOND).toList();
+          List<Job> quick = quickJobs();
           if (!quick.isEmpty()) {
             call(quick.get(leftInBurst > 0 ? 0 : random.nextInt(quick.size())));
           }
           callLater(leads() ? next : 0);
         });
+  }
+
+  private List<Job> quickJobs() {
+    return jobs().stream().filter(job -> job.runNanos() < 3 * SECOND).toList();
   }
 
   private void call(Job job) {
@@ -395,6 +399,10 @@ public final class JobProcess implements TaskLauncher {
     if (view.holdsLease(view.term()) && !gained) {
       history.note(id, "leads term " + view.term());
       tenures.add(new JobTenure(this, view.term()));
+      if (history.plan.runsByHand() && random.nextBoolean()) {
+        // These calls start while the leader is still reading the records.
+        platform.runAfter(0, () -> quickJobs().forEach(this::call));
+      }
     } else if (view.role() == Role.LEADER
         && !view.lease().held()
         && tenure().filter(own -> !own.isHandingOver()).isPresent()) {
