@@ -76,9 +76,25 @@ import java.util.function.UnaryOperator;
  * {@snippet :
  * try (ManualElection election = new ManualElection("a", Instant.parse("2030-01-01T01:00:00Z"))) {
  *   election.schedule("report", Schedule.daily(LocalTime.of(2, 0), ZoneOffset.UTC), report);
- *   election.grant().advance(Duration.ofHours(1));   // the run of 02:00 has started
- *   election.awaitJobs(Duration.ofSeconds(10));      // and has ended
+ *   election.grant().advance(Duration.ofHours(1));   // starts the run of 02:00
+ *   election.awaitJobs(Duration.ofSeconds(10));      // waits for its end
  * }
+ * }
+ *
+ * <p>To test a crash during a run, let the job signal its start. Each run has its own thread, so
+ * {@link #lose} could otherwise end the run before the job's code is called:
+ *
+ * {@snippet :
+ * BlockingQueue<Instant> starts = new LinkedBlockingQueue<>();
+ * election.schedule("report", nightly.atLeastOnceWithin(Duration.ofHours(6)), run -> {
+ *   starts.add(run.scheduledTime());
+ *   if (run.term() == 1) new CountDownLatch(1).await();   // the first leader never finishes
+ * });
+ * election.grant().advance(Duration.ofHours(1));
+ * Instant tick = starts.take();
+ * election.lose();
+ * election.grant().awaitJobs(Duration.ofSeconds(10));
+ * assertEquals(tick, starts.poll());
  * }
  *
  * <p>It differs from a real member in these ways:
@@ -307,10 +323,11 @@ public final class ManualElection implements Election {
   }
 
   /**
-   * Moves the clock forward, and starts the runs that are then due. It does not wait for those runs
-   * to end; call {@link #awaitJobs} for that. The clock jumps, so if it passes several ticks of a
-   * job, only the latest tick runs. A run that is under way ends before or after the jump, which
-   * matters for a fixed delay, so call {@link #awaitJobs} first if such a job has just started.
+   * Moves the clock forward, and starts the runs that are then due. Those runs have their own
+   * threads, and may not have reached the job's code when this method returns; {@link #awaitJobs}
+   * waits for their end. The clock jumps, so if it passes several ticks of a job, only the latest
+   * tick runs. A run that is under way ends before or after the jump, which matters for a fixed
+   * delay, so call {@link #awaitJobs} first if such a job has just started.
    *
    * @param time 0 to 100 years
    * @return this election
