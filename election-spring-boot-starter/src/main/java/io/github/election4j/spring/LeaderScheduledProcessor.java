@@ -57,6 +57,8 @@ final class LeaderScheduledProcessor
 
   private static final String REFRESHED =
       "org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent";
+  private static final String ENVIRONMENT_CHANGED =
+      "org.springframework.cloud.context.environment.EnvironmentChangeEvent";
 
   private final Log log = LogFactory.getLog(LeaderScheduledProcessor.class);
   private final ApplicationContext context;
@@ -121,7 +123,6 @@ final class LeaderScheduledProcessor
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
-
     find(
         bean instanceof FactoryBean ? BeanFactory.FACTORY_BEAN_PREFIX + beanName : beanName,
         AopProxyUtils.ultimateTargetClass(bean));
@@ -208,13 +209,18 @@ final class LeaderScheduledProcessor
     }
   }
 
-  /** A refresh does not create a bean again until it is used, so only this event tells of it. */
+  /**
+   * Updates the schedules after a refresh. The callbacks for beans are not enough, because Spring
+   * Cloud creates a refreshed bean only when it is next used.
+   */
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
     if (started && event.getClass().getName().equals(REFRESHED)) {
       all().stream()
           .filter(jobs -> isScoped(jobs.beanName) || isRebound(jobs.beanName))
           .forEach(this::refresh);
+    } else if (started && event.getClass().getName().equals(ENVIRONMENT_CHANGED)) {
+      all().stream().filter(jobs -> isRebound(jobs.beanName)).forEach(this::refresh);
     } else if (event instanceof ApplicationStartedEvent && runner.isDone()) {
       runner.join().findDecorator();
     }

@@ -6,6 +6,7 @@ package io.github.election4j.spring;
 
 import io.github.election4j.Schedule;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -94,8 +95,13 @@ record ScheduleAttributes(
             .or(() -> period().map(Schedule::every))
             .orElseGet(() -> Schedule.fixedDelay(limitedDelay()))
             .withInitialDelay(initialDelay());
-    return parse("atLeastOnceWithin", window, text -> schedule.atLeastOnceWithin(duration(text)))
-        .or(() -> Optional.of(schedule));
+    Schedule complete =
+        parse("atLeastOnceWithin", window, this::duration)
+            .map(schedule::atLeastOnceWithin)
+            .orElse(schedule);
+    // next() checks the ranges of the times, so that a refresh fails before it closes the old job.
+    Optional<Instant> unused = complete.next(Instant.EPOCH);
+    return Optional.of(complete);
   }
 
   private static CronExpression withTicks(String text) {

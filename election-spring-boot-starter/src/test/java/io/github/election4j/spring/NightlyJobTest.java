@@ -16,6 +16,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -35,7 +36,7 @@ class NightlyJobTest {
 
     @LeaderScheduled(
         name = "${job:report}",
-        cron = "0 0 2 * * *",
+        cron = "0 0 ${hour:2} * * *",
         zone = "UTC",
         atLeastOnceWithin = "24h")
     void write(ScheduledRun run) {
@@ -81,18 +82,18 @@ class NightlyJobTest {
           + " before the application started")
   void standalone() throws Exception {
     Instant start = Instant.now();
+    // The latest tick is less than two hours old, and the next tick cannot fall into this test.
+    int hour = start.atZone(ZoneOffset.UTC).minusHours(1).getHour();
     try (ConfigurableApplicationContext application =
-        new JobApplication(Reports.class).run("--job=invoices")) {
+        new JobApplication(Reports.class).run("--job=invoices", "--hour=" + hour)) {
       ManualElection election = (ManualElection) application.getBean(Election.class);
       election.awaitJobs(Await.TIMEOUT);
 
       JobStatus job = election.jobs().getFirst();
       assertEquals("invoices", job.name());
-      assertTrue(job.schedule().contains("0 0 2 * * *"), job::schedule);
+      assertTrue(job.schedule().contains("0 0 " + hour + " * * *"), job::schedule);
       assertTrue(job.nextTick().orElseThrow().isAfter(start));
-      assertEquals(
-          List.of(),
-          application.getBean(Reports.class).starts.stream().filter(start::isAfter).toList());
+      assertEquals(List.of(), List.copyOf(application.getBean(Reports.class).starts));
     }
   }
 

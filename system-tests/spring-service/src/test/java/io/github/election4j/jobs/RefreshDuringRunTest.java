@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.Election;
 import io.github.election4j.spring.LeaderScheduled;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Timeout;
@@ -23,11 +25,14 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 
-@DisplayName("A job that refreshes the configuration during its run")
+@DisplayName("Jobs during a refresh of the configuration")
 @Timeout(120)
 class RefreshDuringRunTest {
   @EnableAutoConfiguration
@@ -60,6 +65,14 @@ class RefreshDuringRunTest {
   @ConfigurationProperties("proxied")
   public static class Proxied extends Reloader {}
 
+  @ConfigurationProperties("report")
+  public static class BoundReport {
+    @LeaderScheduled(cron = "${cron:@yearly}")
+    public void write() {}
+  }
+
+  public static class ReportProxied extends BoundReport {}
+
   static class Proxies {
     @Bean
     static BeanNameAutoProxyCreator proxyCreator() {
@@ -70,19 +83,22 @@ class RefreshDuringRunTest {
     }
   }
 
+  private static ConfigurableApplicationContext start(Class<?> bean) {
+    return new SpringApplicationBuilder(Service.class, Proxies.class, bean)
+        .web(WebApplicationType.NONE)
+        .run(
+            "--election.standalone=true",
+            "--spring.main.banner-mode=off",
+            "--logging.level.root=off");
+  }
+
   @ParameterizedTest
   @ValueSource(classes = {Scoped.class, Bound.class, Proxied.class})
   @DisplayName(
       "A job that triggers a Spring configuration refresh during its own run neither blocks nor"
           + " fails")
   void continues(Class<?> bean) throws InterruptedException {
-    try (ConfigurableApplicationContext service =
-        new SpringApplicationBuilder(Service.class, Proxies.class, bean)
-            .web(WebApplicationType.NONE)
-            .run(
-                "--election.standalone=true",
-                "--spring.main.banner-mode=off",
-                "--logging.level.root=off")) {
+    try (ConfigurableApplicationContext service = start(bean)) {
       assertEquals(bean != Bound.class, AopUtils.isAopProxy(service.getBean(bean)));
       service.getBean(Semaphore.class).acquire(3);
 
@@ -90,5 +106,28 @@ class RefreshDuringRunTest {
       assertEquals(1, election.jobs().size());
       assertEquals(Optional.empty(), election.tasks().lastFailure());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {BoundReport.class, ReportProxied.class})
+  @DisplayName("The job of a @ConfigurationProperties bean follows a change of the environment")
+  void followsEnvironment(Class<?> bean) {
+    try (ConfigurableApplicationContext service = start(bean)) {
+      assertEquals(bean == ReportProxied.class, AopUtils.isAopProxy(service.getBean(bean)));
+      service
+          .getEnvironment()
+          .getPropertySources()
+          .addFirst(new MapPropertySource("changed", Map.of("cron", "-")));
+      assertEquals(1, countTasks(service));
+
+      service.publishEvent(new EnvironmentChangeEvent(service, Set.of("cron")));
+      assertEquals(0, countTasks(service));
+    }
+  }
+
+  private static int countTasks(ConfigurableApplicationContext service) {
+    return service.getBeanProvider(ScheduledTaskHolder.class).stream()
+        .mapToInt(holder -> holder.getScheduledTasks().size())
+        .sum();
   }
 }

@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -97,9 +98,11 @@ class RefreshTest {
       refresh.run();
       assertEquals("two", TITLES.take());
 
-      values.put("delay", "soon");
-      refresh.run();
-      assertTrue(tasksOf(service).contains("7200000"));
+      for (String invalid : List.of("soon", "-5")) {
+        values.put("delay", invalid);
+        refresh.run();
+        assertTrue(tasksOf(service).contains("7200000"), invalid);
+      }
     }
   }
 }
