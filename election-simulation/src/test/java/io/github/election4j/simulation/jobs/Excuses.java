@@ -266,8 +266,17 @@ final class Excuses {
         || apply(Excuse.LEADER_LACKS_JOB, job, tick, isCoveredByOtherSchedule(job, tick))) {
       return true;
     }
-    // After the clock was set back, a recent tick can lie before the window of the registration.
-    if (job.windowNanos() > history.latestWallNanos() - tick && !hadOtherSchedule(job)) {
+    // A leader may have measured the window before the clock was set back. That counts only up to
+    // a minute, because after a larger step the leader must continue from its own time.
+    long setBackNanos =
+        history
+            .offsetsSince(0)
+            .map(offset -> history.timeline.now() + offset - history.wallNanos())
+            .filter(nanos -> nanos <= MINUTE)
+            .max()
+            .orElseThrow();
+    long ageNanos = history.wallNanos() + history.plan.skewNanos() + setBackNanos - tick;
+    if (job.windowNanos() > ageNanos && !hadOtherSchedule(job)) {
       return false;
     }
     boolean wasForgotten = false;

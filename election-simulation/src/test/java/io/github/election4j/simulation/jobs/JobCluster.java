@@ -385,8 +385,15 @@ final class JobCluster extends Cluster {
     if (clockSettings++ < MAX_CLOCK_SETTINGS) {
       List<Long> millis = List.of(300L, 3_000L, 20_000L, 3_600_000L);
       long nanos = millis.get(random.nextInt(millis.size())) * MILLISECOND;
-      history.setClocks(random.nextBoolean() ? nanos : -nanos);
+      long jumpNanos = random.nextBoolean() ? nanos : -nanos;
+      history.setClocks(jumpNanos);
       pass(2 * SECOND);
+      // Correcting a clock that was far ahead leaves records from the future. Two independent
+      // settings would rarely do that.
+      if (jumpNanos > 60 * SECOND && random.nextBoolean() && clockSettings++ < MAX_CLOCK_SETTINGS) {
+        history.setClocks(-jumpNanos);
+        pass(2 * SECOND);
+      }
     }
   }
 }
