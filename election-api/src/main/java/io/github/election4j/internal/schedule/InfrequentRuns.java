@@ -8,10 +8,8 @@ import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.internal.schedule.JobEvent.Kind;
 import io.github.election4j.internal.schedule.StartedRun.Cause;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -41,11 +39,7 @@ final class InfrequentRuns {
   }
 
   void onStarted(StartedRun run) {
-    // A run started by runJobIfLeader has no tick, so use the period that follows the job's next
-    // tick.
-    Optional<Instant> next = run.job.ticks.next().filter(time -> run.cause() == Cause.CALL);
-    Instant tick = next.orElse(run.scheduledTime());
-    if (run.job.periodAfter(tick).filter(period -> period.compareTo(MIN_PERIOD) < 0).isPresent()) {
+    if (run.job.periodOf(run).filter(period -> period.compareTo(MIN_PERIOD) < 0).isPresent()) {
       return;
     }
     long startSecond = run.started().nanos() / SECOND_NANOS;

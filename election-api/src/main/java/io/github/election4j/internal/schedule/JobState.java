@@ -109,10 +109,12 @@ public final class JobState {
   }
 
   /**
-   * Returns the fixed delay, or the time from {@code tick} to the next tick. Returns empty if there
-   * is no further tick.
+   * Returns the fixed delay, or the time from the run's tick to the next tick. Returns empty if
+   * there is no further tick. A run by hand has no tick, so the job's next tick is used instead.
    */
-  Optional<Duration> periodAfter(Instant tick) {
+  Optional<Duration> periodOf(StartedRun run) {
+    boolean isCall = run.cause() == StartedRun.Cause.CALL;
+    Instant tick = ticks.next().filter(next -> isCall).orElse(run.scheduledTime());
     try {
       return schedule
           .delay()
@@ -128,7 +130,7 @@ public final class JobState {
    */
   long stuckAfterNanos(StartedRun run, Optional<JobRecord> record) {
     Duration earlier = longer(longestDuration, knownDuration(record).orElse(Duration.ZERO));
-    return periodAfter(run.scheduledTime())
+    return periodOf(run)
         .map(time -> longer(time, earlier.multipliedBy(STUCK_FACTOR)))
         .filter(limit -> limit.toDays() < 36_500)
         .map(Duration::toNanos)

@@ -1074,4 +1074,18 @@ class TimetableTest {
     assertEquals(term, completeTerm);
     assertEquals(-1, released);
   }
+
+  @Test
+  @DisplayName("A manual run that starts just before a tick is stuck only after a whole period")
+  void callBeforeTick() {
+    add("report", every(60_000), 5);
+    lead();
+    passTo(55_000);
+    StartedRun call = call("report");
+    assertTrue(names.tryAcquire(call));
+    timetable.onCallStarted(call);
+    passTo(120_000);
+
+    assertEquals(List.of("report is stuck after 60"), warnings);
+  }
 }
