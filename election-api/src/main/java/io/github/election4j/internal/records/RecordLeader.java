@@ -480,7 +480,8 @@ public final class RecordLeader {
     @Override
     public void onReply(RecordMessage reply, long nowNanos) {
       inFlight = false;
-      if (reply.kind() == Kind.NOT_FOLLOWING && nowNanos - addedNanos < REPORT_NANOS) {
+      // A peer that has confirmed records was following this leader, so its refusal is a failure.
+      if (reply.kind() == Kind.NOT_FOLLOWING && held == 0 && nowNanos - addedNanos < REPORT_NANOS) {
         state = isFailing() ? state : PeerState.TOO_EARLY;
         needsCall = true;
       } else if (reply.term() != term) {

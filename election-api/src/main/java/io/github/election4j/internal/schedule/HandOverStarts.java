@@ -132,11 +132,10 @@ final class HandOverStarts {
    * can proceed. The result is zero or less if the current time is far enough from both the job's
    * previous tick and its next tick.
    */
-  static long nanosUntilClear(Ticks ticks, Now now) {
-    long untilNext =
-        ticks.next().map(now::nanosUntil).filter(time -> time > 0).orElse(JobState.NEVER);
+  static long nanosUntilClear(JobState job, Now now) {
+    long untilNext = job.upcomingTick(now).map(now::nanosUntil).orElse(JobState.NEVER);
     long sinceLast =
-        ticks
+        job.ticks
             .last()
             .map(tick -> -now.nanosUntil(tick))
             .filter(time -> time >= 0)

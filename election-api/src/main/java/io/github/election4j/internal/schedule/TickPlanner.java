@@ -58,9 +58,13 @@ final class TickPlanner {
     Optional<Instant> doubted = job.schedule.next(covered).filter(tick -> !tick.isAfter(until));
     // A job is treated as new if it has no record and was registered after doubtedUntil().
     if (doubted.isPresent() && (known.isPresent() || !job.added(now).isAfter(until))) {
-      warnOfDoubt(job.name, job.schedule.repeatWindow().isPresent(), doubted.get(), until);
-      record = record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty());
       covered = later(covered, unlessRepeatable(job, until, now));
+      // A tick that will still run can wait through several leaderships, and needs only one
+      // warning.
+      if (!doubted.get().isAfter(covered) || !hasInheritedDoubt(record)) {
+        warnOfDoubt(job.name, job.schedule.repeatWindow().isPresent(), doubted.get(), until);
+      }
+      record = record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty());
     }
     if (known.isEmpty() && job.schedule.next(covered).filter(job.added(now)::isAfter).isPresent()) {
       report(
@@ -83,6 +87,12 @@ final class TickPlanner {
     if (!known.equals(Optional.of(record))) {
       leader.write(record, true);
     }
+  }
+
+  /** Returns whether an earlier leader has recorded the doubt, and the job's outcome as unknown. */
+  private boolean hasInheritedDoubt(JobRecord record) {
+    return record.lastOutcome().equals(Optional.of(JobStatus.Outcome.UNKNOWN))
+        && store.find(JobRecord.DOUBT).orElseThrow().version().term() < leader.term();
   }
 
   private void warnOfDoubt(String name, boolean mayRepeat, Instant first, Instant until) {

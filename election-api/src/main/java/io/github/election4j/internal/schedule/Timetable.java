@@ -577,7 +577,7 @@ public final class Timetable {
         }
         long untilClear =
             jobs.values().stream()
-                .mapToLong(job -> HandOverStarts.nanosUntilClear(job.ticks, now))
+                .mapToLong(job -> HandOverStarts.nanosUntilClear(job, now))
                 .max()
                 .orElse(0);
         long pauseNanos = Math.min(untilClear, ending.nanosLeftOfPause(now));

@@ -381,4 +381,26 @@ class ReplicationTest {
     deliver(calls.getLast());
     assertFalse(a.awaitsFlush());
   }
+
+  @Test
+  @DisplayName(
+      "Beside a voter without records, a write does not wait for a voter that has restarted")
+  void restartBesideLegacyVoter() {
+    elect("a");
+    List<RecordCall> reads = poll();
+    deliver(reads.getFirst());
+    reads.getLast().receiver().onUnsupported();
+    settle();
+    RecordLeader a = members.get("a").writer().orElseThrow();
+    a.write(TestRecords.record("first"), true);
+    settle();
+
+    long position = a.write(TestRecords.record("second"), true);
+    assertFalse(a.isCommitted(position));
+    poll()
+        .getFirst()
+        .receiver()
+        .onReply(RecordMessage.of(RecordMessage.Kind.NOT_FOLLOWING, term, 0), nanos);
+    assertTrue(a.isCommitted(position));
+  }
 }

@@ -1088,4 +1088,37 @@ class TimetableTest {
 
     assertEquals(List.of("report is stuck after 60"), warnings);
   }
+
+  @Test
+  @DisplayName(
+      "Only the first leader warns that a tick may be repeated, even if a later leader runs it")
+  void warnsOfDoubtOnce() {
+    Schedule schedule = every(10_000).atLeastOnceWithin(Duration.ofSeconds(9));
+    time = 9_500;
+    add("report", schedule, 5);
+    lead();
+    passTo(9_600);
+    crash();
+    time = 11_000;
+    term++;
+    version += 2;
+    add("report", schedule.withInitialDelay(Duration.ofSeconds(2)), 5);
+    lead();
+    passTo(12_000);
+    lead();
+    passTo(14_000);
+
+    assertEquals(List.of(new Run("report", 13_000, 10_000)), runs);
+    assertEquals(1, warnings.size(), warnings::toString);
+  }
+
+  @Test
+  @DisplayName("A hand-over to a member without records avoids the next tick of an overdue job")
+  void avoidsTickOfOverdueJob() {
+    add("job", every(1_000), 5_000);
+    lead();
+    passTo(2_990);
+
+    assertEquals(10 * MILLI, HandOverStarts.nanosUntilClear(states.get("job"), now()));
+  }
 }
