@@ -300,8 +300,7 @@ final class MembersChange {
       Duration limit = MAX_REQUEST_TIMEOUT.multipliedBy(2);
       List<Member> known = ClusterReport.known(client.members(), current);
       client = client.with(known, left.compareTo(limit) < 0 ? left : limit);
-      // For "members set", a retry reuses the list from the first attempt, so that the same members
-      // are treated as new.
+      // A retry of "members set" reuses the first list, so that the same members count as new.
       wanted = begun && command.verb() == Verb.SET ? wanted : wantedAfter(current);
       removal = new Removal(current, wanted);
       MemberAnswer view =
