@@ -58,7 +58,9 @@ public final class RecordLeader {
     /**
      * The leader will not claim any more ticks in this term, and sends its records marked as final.
      */
-    FLUSHING
+    FLUSHING,
+    /** The leadership has ended, but replies to its calls can still arrive. */
+    ENDED
   }
 
   /** The state of a peer, according to the result of the latest call. */
@@ -131,6 +133,14 @@ public final class RecordLeader {
       setConfiguration(current, nowNanos);
     }
     tryEndRead();
+  }
+
+  /**
+   * Ends this leadership. Safety: a late reply to its read must not be merged, because this member
+   * may lead again by then, and may have planned ticks from the same store.
+   */
+  void end() {
+    phase = Phase.ENDED;
   }
 
   private void setConfiguration(Configuration current, long nowNanos) {

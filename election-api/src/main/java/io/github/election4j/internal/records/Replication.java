@@ -104,7 +104,7 @@ public final class Replication {
       held = 0;
       isCaughtUp = false;
       probe = new Probe(term);
-      leader = Optional.empty();
+      endLeadership();
       sweptNanos = nowNanos - SWEEP_NANOS;
     }
     if (hasLeader && nowNanos - sweptNanos >= SWEEP_NANOS) {
@@ -115,11 +115,16 @@ public final class Replication {
     }
     if (!members.isLedBy(members.self())) {
       hasFollowed |= hasLeader;
-      leader = Optional.empty();
+      endLeadership();
     } else if (leader.isEmpty() && (wanted || !store.isEmpty())) {
       leader = Optional.of(new RecordLeader(store, legacy, hasFollowed, members.self(), term));
     }
     leader.ifPresent(own -> own.update(members.configuration(), nowNanos));
+  }
+
+  private void endLeadership() {
+    leader.ifPresent(RecordLeader::end);
+    leader = Optional.empty();
   }
 
   /**

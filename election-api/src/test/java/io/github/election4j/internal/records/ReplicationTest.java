@@ -403,4 +403,19 @@ class ReplicationTest {
         .onReply(RecordMessage.of(RecordMessage.Kind.NOT_FOLLOWING, term, 0), nanos);
     assertTrue(a.isCommitted(position));
   }
+
+  @Test
+  @DisplayName("A leader ignores job records that it had requested in an earlier leadership")
+  void answerOfEarlierTerm() {
+    lead("a");
+    stores.get("c").write(TestRecords.record("job"), term);
+    elect("b");
+    RecordCall read = poll().getLast();
+    RecordMessage reply = members.get("c").answer("b", read.request(), update("c"));
+    unreachable.add("c");
+    lead("b");
+    read.receiver().onReply(reply, nanos);
+
+    assertEquals(Optional.empty(), stores.get("b").find("job"));
+  }
 }
