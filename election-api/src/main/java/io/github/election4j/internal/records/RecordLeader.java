@@ -10,6 +10,7 @@ import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -99,6 +100,13 @@ public final class RecordLeader {
   private Configuration configuration = Configuration.NONE;
   private Phase phase = Phase.READING;
   private ReadResult result = new ReadResult.InDoubt();
+
+  /**
+   * Whether a peer has sent every claim that this leader lacked. The read still continues, because
+   * the peer's remaining records may contain the ends of runs. But if the peer leaves the cluster
+   * first, this leader is not in doubt.
+   */
+  private boolean hasAllClaims;
 
   /** The records up to this position in the store must be sent to the voters immediately. */
   private long urgentPosition;
@@ -215,6 +223,7 @@ public final class RecordLeader {
       boolean hasWitnessed = hasFollowed || store.memory().configuration() > 0;
       if (certain
           || isNewCluster
+          || hasAllClaims
           || (hasLegacyVoter() && hasWitnessed)
           || legacy.wasPredecessor()) {
         result =
@@ -312,6 +321,10 @@ public final class RecordLeader {
    * Returns whether a majority of the voters has stored the records up to {@code position}. Legacy
    * voters cannot confirm records, so they count towards the majority once every other voter has
    * either confirmed the position or stopped replying.
+   *
+   * <p>Safety: the result says nothing about a record that has been written again since, because
+   * that record has moved to a later position. So a pending claim must be withdrawn before its
+   * job's record changes.
    */
   public boolean isCommitted(long position) {
     int holding = voters(peer -> !peer.isLegacy() && peer.held >= position);
@@ -467,8 +480,11 @@ public final class RecordLeader {
       needsCall = false;
       flush = flush == Flush.SENT ? Flush.NOT_SENT : flush;
       lastCallNanos = nowNanos;
-      return new RecordCall(
-          member.id(), isReading() ? RecordMessage.of(Kind.READ, term, read) : nextAppend(), this);
+      return new RecordCall(member.id(), isReading() ? nextRead() : nextAppend(), this);
+    }
+
+    private RecordMessage nextRead() {
+      return new RecordMessage(Kind.READ, term, read, read, store.memory(), List.of());
     }
 
     private RecordMessage nextAppend() {
@@ -512,6 +528,7 @@ public final class RecordLeader {
       if (isReading()) {
         reply.records().forEach(store::merge);
         read = reply.through();
+        hasAllClaims |= hasPreviousTerm(reply.memory());
         answer = reply.kind() == Kind.LAST_RECORDS ? Optional.of(reply.memory()) : Optional.empty();
       }
     }

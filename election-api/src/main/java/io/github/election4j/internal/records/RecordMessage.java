@@ -25,7 +25,11 @@ public record RecordMessage(
      * A new leader's request for a follower's records, starting after the position {@code after}.
      */
     READ,
-    /** A reply to {@link #READ} from a follower that has more records than fit into the reply. */
+    /**
+     * A reply to {@link #READ} from a follower that has more records than fit into the reply.
+     * {@code memory} is set only if none of the remaining records is from a term above the
+     * request's {@link Memory#completeTerm}.
+     */
     SOME_RECORDS,
     LAST_RECORDS,
     /**

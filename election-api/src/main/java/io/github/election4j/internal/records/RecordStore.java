@@ -188,6 +188,14 @@ public final class RecordStore {
   }
 
   /**
+   * Returns whether a record after the position {@code after} is from a term above {@code term}.
+   */
+  boolean hasLaterTerm(long after, long term) {
+    return byPosition.descendingMap().headMap(after).values().stream()
+        .anyMatch(record -> record.version().term() > term);
+  }
+
+  /**
    * Returns a message that contains the records after the position {@code after}, up to the size
    * limit for one message. The message has an empty {@link Memory}.
    */

@@ -148,11 +148,19 @@ public final class Replication {
       return RecordMessage.of(Kind.NOT_FOLLOWING, request.term(), 0);
     }
     probe.answered = true;
-    if (request.kind() == Kind.APPEND) {
-      return append(request);
-    }
+    return request.kind() == Kind.APPEND ? append(request) : read(request);
+  }
+
+  private RecordMessage read(RecordMessage request) {
     RecordMessage some = store.changesAfter(request.after(), Kind.SOME_RECORDS, term);
-    return some.through() < store.position() ? some : some.with(Kind.LAST_RECORDS, store.memory());
+    if (some.through() == store.position()) {
+      return some.with(Kind.LAST_RECORDS, store.memory());
+    }
+    // Safety: a reply with a Memory can make the leader certain, so the leader must not need any of
+    // the remaining records. It already has every claim up to its completeTerm.
+    return store.hasLaterTerm(some.through(), request.memory().completeTerm())
+        ? some
+        : some.with(Kind.SOME_RECORDS, store.memory());
   }
 
   private RecordMessage append(RecordMessage request) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
@@ -417,5 +418,84 @@ class ReplicationTest {
     read.receiver().onReply(reply, nanos);
 
     assertEquals(Optional.empty(), stores.get("b").find("job"));
+  }
+
+  @Test
+  @DisplayName(
+      "A leader is certain if the voters stop during its read, but their unread records are old")
+  void votersStopWithOldRecords() {
+    handOverManyRecords();
+
+    assertEquals(CERTAIN, readUntilOthersStop());
+  }
+
+  @Test
+  @DisplayName(
+      "A leader is in doubt if the voters stop during its read, and an unread record is new")
+  void votersStopWithNewRecord() {
+    handOverManyRecords().write(TestRecords.record("new"), true);
+    unreachable.add("c");
+    settle();
+
+    assertEquals(IN_DOUBT, readUntilOthersStop());
+  }
+
+  /** Gives the final records of "a" to all members, and returns its successor "b". */
+  private RecordLeader handOverManyRecords() {
+    RecordLeader a = lead("a");
+    IntStream.range(0, 1_000).forEach(job -> a.write(TestRecords.record("job" + job), true));
+    a.flush();
+    settle();
+    return lead("b");
+  }
+
+  /** Elects "c". The others answer one request each, and then leave the cluster. */
+  private ReadResult readUntilOthersStop() {
+    elect("c");
+    poll().forEach(this::deliver);
+    unreachable.addAll(List.of("a", "b"));
+    configuration = TestRecords.voters(3, "c");
+    settle();
+    return members.get("c").writer().orElseThrow().result();
+  }
+
+  @Test
+  @DisplayName("A leader that has every claim still reads the end of a run from a reachable voter")
+  void readsEndFromReachableVoter() {
+    RecordLeader a = lead("a");
+    IntStream.range(0, 1_000).forEach(job -> a.write(TestRecords.record("job" + job), true));
+    JobRecord run =
+        TestRecords.record("run")
+            .started(new JobRecord.Start(Instant.EPOCH, Instant.EPOCH, "a", term, false));
+    a.write(run, true);
+    a.flush();
+    settle();
+    unreachable.add("c");
+    a.write(run.ended(Outcome.SUCCEEDED, Optional.empty()), true);
+    settle();
+    lead("b");
+    elect("c");
+    poll().forEach(this::deliver);
+    unreachable.add("a");
+    settle();
+
+    assertEquals(Optional.empty(), stores.get("c").find("run").orElseThrow().running());
+  }
+
+  @Test
+  @DisplayName("A leader continues a read that has failed halfway, while the voters remain members")
+  void continuesFailedRead() {
+    handOverManyRecords();
+    elect("c");
+    poll().forEach(this::deliver);
+    unreachable.addAll(List.of("a", "b"));
+    settle();
+    assertEquals(Optional.empty(), members.get("c").writer());
+
+    unreachable.clear();
+    nanos += SECOND;
+    settle();
+
+    assertEquals(CERTAIN, members.get("c").writer().orElseThrow().result());
   }
 }

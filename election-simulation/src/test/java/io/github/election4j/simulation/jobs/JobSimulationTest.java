@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Scheduled jobs in a simulated cluster")
 class JobSimulationTest {
 
-  /** Every fourth seed has replicas, so four seeds cover both kinds of story. CI asks for more. */
+  /** Every second seed has replicas, so two seeds cover both kinds of story. CI asks for more. */
   private static final long RUNS = Long.getLong("jobs.runs", 2);
 
   @Test

@@ -55,6 +55,7 @@ public final class RecordsRun implements Run {
 
   private final Timeline timeline = new Timeline();
   private final Random random;
+  private final int maxBatchBytes;
   private final Map<String, Node> processes = new TreeMap<>();
   private final Set<String> unreachable = new TreeSet<>();
   private final List<Write> pending = new ArrayList<>();
@@ -67,6 +68,8 @@ public final class RecordsRun implements Run {
 
   public RecordsRun(long seed) {
     random = new Random(new SplittableRandom(seed).nextLong());
+    // With one record in each message, a peer can fail halfway through a read.
+    maxBatchBytes = seed % 5 < 2 ? 1 : RecordCodec.MAX_RECORDS_BYTES;
     IDS.forEach(id -> processes.put(id, new Node(viewOf(id, Optional.empty()))));
   }
 
@@ -165,7 +168,7 @@ public final class RecordsRun implements Run {
   }
 
   private final class Node {
-    private final RecordStore store = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
+    private final RecordStore store = new RecordStore(name -> true, maxBatchBytes);
     private final Replication replication = new Replication(store, new LegacyMembers());
     private Members view;
 
@@ -193,6 +196,8 @@ public final class RecordsRun implements Run {
       writer()
           .ifPresent(
               own -> {
+                // Like the timetable, the run withdraws a pending claim before it writes again.
+                pending.removeIf(old -> old.leader.equals(own) && old.record.name().equals(name));
                 long position =
                     own.write(JobRecord.of(name, "", Instant.EPOCH, Optional.empty()), true);
                 pending.add(new Write(own, position, store.find(name).orElseThrow()));
