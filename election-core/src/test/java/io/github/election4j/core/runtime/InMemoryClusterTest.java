@@ -272,7 +272,7 @@ class InMemoryClusterTest {
       "InMemoryCluster.crash() interrupts the leader's job without a hand-over, even if the leader"
           + " is the only member")
   void crashInterrupts(int size) throws Exception {
-    try (InMemoryCluster cluster = Clusters.calm(size)) {
+    try (InMemoryCluster cluster = size == 1 ? Clusters.quick(1) : Clusters.calm(size)) {
       String leader = Clusters.agreed(cluster).id();
       Semaphore never = new Semaphore(0);
       List<Boolean> handOvers = new CopyOnWriteArrayList<>();
