@@ -102,8 +102,8 @@ public final class RecordLeader {
   private ReadResult result = new ReadResult.InDoubt();
 
   /**
-   * Whether a peer has sent every claim that this leader lacked. The read still continues, because
-   * the peer's remaining records may contain the ends of runs. But if the peer leaves the cluster
+   * Whether the peers have sent every claim that this leader lacked. The read still continues,
+   * because their remaining records may contain the ends of runs. But if they leave the cluster
    * first, this leader is not in doubt.
    */
   private boolean hasAllClaims;
@@ -205,13 +205,9 @@ public final class RecordLeader {
     if (!isReading() || configuration.members().isEmpty()) {
       return;
     }
-    boolean certain =
-        isMajority(
-                voters(peer -> peer.answer.filter(this::remembers).isPresent()),
-                remembers(store.memory()))
-            || hasPreviousTerm(store.memory())
-            || anyPeer(peer -> peer.answer.filter(this::hasPreviousTerm).isPresent());
-    if (certain || (isMajority(voters(peer -> !peer.isUnread()), true) && !awaitsAnswer())) {
+    hasAllClaims |= isCertainWith(peer -> true);
+    if (isCertainWith(peer -> peer.isRead)
+        || (isMajority(voters(peer -> !peer.isUnread()), true) && !awaitsAnswer())) {
       // If this process has followed a leader, the cluster is not new. The earlier leader may since
       // have been removed from the configuration, and is therefore treated as a member that has not
       // answered.
@@ -221,9 +217,8 @@ public final class RecordLeader {
       // that this process has received. A process that has just started has not received any yet,
       // and the records in its file may be stale.
       boolean hasWitnessed = hasFollowed || store.memory().configuration() > 0;
-      if (certain
+      if (hasAllClaims
           || isNewCluster
-          || hasAllClaims
           || (hasLegacyVoter() && hasWitnessed)
           || legacy.wasPredecessor()) {
         result =
@@ -234,6 +229,14 @@ public final class RecordLeader {
       phase = result instanceof ReadResult.InDoubt ? Phase.IN_DOUBT : Phase.COMPLETE;
       announce();
     }
+  }
+
+  /** Returns whether this leader and the {@code counted} peers together must have every claim. */
+  private boolean isCertainWith(Predicate<Peer> counted) {
+    return isMajority(
+            voters(counted.and(peer -> remembers(peer.memory))), remembers(store.memory()))
+        || hasPreviousTerm(store.memory())
+        || anyPeer(counted.and(peer -> hasPreviousTerm(peer.memory)));
   }
 
   private boolean awaitsAnswer() {
@@ -422,11 +425,11 @@ public final class RecordLeader {
     /** The position in the peer's store up to which this leader has read the records. */
     private long read;
 
-    /**
-     * The {@link Memory} that the peer has reported. Empty until all of the peer's records have
-     * been read.
-     */
-    private Optional<Memory> answer = Optional.empty();
+    /** The peer reports its {@link Memory} once it has sent every claim that this leader lacked. */
+    private Memory memory = Memory.NONE;
+
+    /** Whether the peer has sent all of its records. */
+    private boolean isRead;
 
     /** The position in this leader's store up to which the peer has confirmed the records. */
     private long held;
@@ -442,7 +445,7 @@ public final class RecordLeader {
     }
 
     boolean isUnread() {
-      return answer.isEmpty() && !isLegacy();
+      return !isRead && !isLegacy();
     }
 
     boolean isFlushed() {
@@ -528,8 +531,8 @@ public final class RecordLeader {
       if (isReading()) {
         reply.records().forEach(store::merge);
         read = reply.through();
-        hasAllClaims |= hasPreviousTerm(reply.memory());
-        answer = reply.kind() == Kind.LAST_RECORDS ? Optional.of(reply.memory()) : Optional.empty();
+        memory = reply.memory();
+        isRead = reply.kind() == Kind.LAST_RECORDS;
       }
     }
 

@@ -440,6 +440,16 @@ class ReplicationTest {
     assertEquals(IN_DOUBT, readUntilOthersStop());
   }
 
+  @Test
+  @DisplayName(
+      "A leader is certain if the voters stop during its read after a term without a leader")
+  void votersStopAfterFailedElection() {
+    handOverManyRecords();
+    term++;
+
+    assertEquals(CERTAIN, readUntilOthersStop());
+  }
+
   /** Gives the final records of "a" to all members, and returns its successor "b". */
   private RecordLeader handOverManyRecords() {
     RecordLeader a = lead("a");
