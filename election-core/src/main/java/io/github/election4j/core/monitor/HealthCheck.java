@@ -275,9 +275,11 @@ final class HealthCheck {
 
   /** Why this member has no active leader that reaches it; empty if it has one, or has ended. */
   Optional<String> trouble(NodeView view) {
+    // The first leader is already active when it writes the configuration that ends the bootstrap.
     boolean troubled =
         view.leader().isEmpty()
-            || Configurations.isDiscoveryInProgress(view.cluster().configuration())
+            || (Configurations.isDiscoveryInProgress(view.cluster().configuration())
+                && !view.isActive(clock.nanoTime()))
             || (view.role() != Role.LEADER && leaderSilence.isLongSilent(clock.nanoTime()));
     return troubled && !view.isEnded() ? Optional.of(describe(view)) : handOver(view);
   }

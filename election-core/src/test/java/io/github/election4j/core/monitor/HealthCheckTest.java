@@ -15,6 +15,7 @@ import io.github.election4j.Role;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.platform.ManualPlatform;
 import io.github.election4j.wire.Configuration;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +67,27 @@ class HealthCheckTest {
     Configuration gathered = new Configuration(BOOTSTRAPPED.id(), -1, BOOTSTRAPPED.members());
     NodeView view = view(Role.FOLLOWER, Lease.NONE, gathered);
     assertEquals(Condition.LEADER_NOT_ACTIVE, HealthCheck.condition(view, false, 10));
+  }
+
+  @Test
+  @DisplayName("An active leader reports no problem while it is still completing the bootstrap")
+  void activeDuringBootstrap() {
+    ManualPlatform clock = new ManualPlatform();
+    long now = clock.nanoTime();
+    HealthCheck check =
+        new HealthCheck(
+            () -> Member.of("a", "place-1"),
+            1,
+            1,
+            clock,
+            new PeerStatsTable(),
+            new LeaderSilence(1, () -> 100, now));
+    Configuration gathered = new Configuration(BOOTSTRAPPED.id(), -1, BOOTSTRAPPED.members());
+
+    assertTrue(check.trouble(view(Role.LEADER, Lease.NONE, gathered)).isPresent());
+    assertEquals(
+        Optional.empty(),
+        check.trouble(view(Role.LEADER, new Lease(true, now, now + 10), gathered)));
   }
 
   private static void assertLiveAndNotReady(ElectionHealth health) {
