@@ -63,7 +63,7 @@ class ShutdownLogTest {
   @TempDir Path folder;
 
   @Test
-  @Tag("thorough")
+  @Tag("real-time")
   @DisplayName(
       "After SIGTERM, each line is logged exactly once while the library's shutdown hook closes"
           + " the member")
@@ -89,7 +89,7 @@ class ShutdownLogTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("real-time")
   @DisplayName("After SIGTERM, the configured log levels still apply")
   void levels() throws Exception {
     List<String> lines =
@@ -136,7 +136,7 @@ class ShutdownLogTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("real-time")
   @DisplayName(
       "After SIGTERM, closing the member is logged even in a runtime without the java.logging"
           + " module")
