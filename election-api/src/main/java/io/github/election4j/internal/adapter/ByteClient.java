@@ -17,8 +17,9 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,16 +36,27 @@ import java.util.concurrent.TimeoutException;
 public final class ByteClient {
 
   /**
-   * The maximum number of pending calls. It limits the number of threads that stay blocked if a
-   * transport ignores timeouts and interrupts.
+   * The maximum number of pending calls to one address. It limits the number of threads that stay
+   * blocked if a transport ignores timeouts and interrupts. With a limit for all addresses
+   * together, the calls to one dead member would stop the heartbeats to the other members.
    */
   private static final int MAX_PENDING = 1_000;
+
+  /** Bounds the search for a root cause, because the causes of an exception may form a cycle. */
+  private static final int MAX_CAUSE_DEPTH = 16;
 
   private final ByteTransport transport;
   private final Calls calls;
 
-  /** The futures of the calls whose threads are still running. */
-  private final Set<CompletableFuture<byte[]>> pending = ConcurrentHashMap.newKeySet();
+  /** The futures of the calls whose threads are still running, each with the called address. */
+  private final Map<CompletableFuture<byte[]>, String> pending = new ConcurrentHashMap<>();
+
+  /**
+   * Whether the latest {@link #call} came from a platform thread, as the engine's calls do while
+   * virtual threads are starved. A new virtual thread would then not get to run, so the leader
+   * would lose its lease, and no tick could be claimed.
+   */
+  private volatile boolean usesPlatformThreads;
 
   private volatile boolean closed;
 
@@ -78,11 +90,8 @@ public final class ByteClient {
       throw new InterruptedException();
     }
     Calls.Call<Reply> call = calls.newCall(callee, request);
-    // The engine calls this method on a platform thread when virtual threads are starved. In that
-    // situation a new virtual thread would not get to run, and the leader would lose its lease.
-    Thread.Builder thread =
-        Thread.currentThread().isVirtual() ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
-    CompletableFuture<byte[]> reply = send(address, call.request(), timeout, thread);
+    usesPlatformThreads = !Thread.currentThread().isVirtual();
+    CompletableFuture<byte[]> reply = send(address, call.request(), timeout);
     try {
       return call.decodeReply(reply.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
     } catch (TimeoutException late) {
@@ -103,7 +112,7 @@ public final class ByteClient {
     } catch (IOException oversized) {
       return CompletableFuture.failedFuture(oversized);
     }
-    return send(member.address(), call.request(), timeout, Thread.ofVirtual())
+    return send(member.address(), call.request(), timeout)
         .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
         .thenApply(
             reply -> {
@@ -120,22 +129,23 @@ public final class ByteClient {
    * completing it exceptionally, interrupts that thread.
    */
   @SuppressWarnings("FutureReturnValueIgnored") // The callback cannot fail.
-  private CompletableFuture<byte[]> send(
-      String address, byte[] request, Duration timeout, Thread.Builder threads) {
+  private CompletableFuture<byte[]> send(String address, byte[] request, Duration timeout) {
+    Thread.Builder threads =
+        usesPlatformThreads ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
     CompletableFuture<byte[]> reply = new CompletableFuture<>();
     Thread thread =
         threads.name("election-call").unstarted(() -> run(address, request, timeout, reply));
     // Register before reading the closed flag: either close() sees this call, or this call sees the
     // flag.
-    pending.add(reply);
+    pending.put(reply, address);
     try {
       if (closed) {
         throw closedFailure();
       }
-      if (pending.size() > MAX_PENDING) {
+      if (Collections.frequency(pending.values(), address) > MAX_PENDING) {
         throw new IOException(
-            "transport '%s' has not returned from %d calls; its call must end at the timeout"
-                .formatted(transport.name(), MAX_PENDING));
+            "transport '%s' has not returned from %d calls to %s; its call must end at the timeout"
+                .formatted(transport.name(), MAX_PENDING, address));
       }
       thread.start();
     } catch (IOException | OutOfMemoryError notStarted) {
@@ -144,7 +154,7 @@ public final class ByteClient {
     }
     reply.whenComplete(
         (bytes, failure) -> {
-          if (failure != null && pending.contains(reply)) {
+          if (failure != null && pending.containsKey(reply)) {
             thread.interrupt();
           }
         });
@@ -168,12 +178,21 @@ public final class ByteClient {
     } catch (Throwable failure) {
       // Always wrap the failure. Otherwise the caller would take an UnsupportedOperationException
       // to mean that the peer does not support envelopes.
-      String reason =
-          failure instanceof IOException && failure.getMessage() != null
-              ? failure.getMessage()
-              : failure.toString();
-      reply.completeExceptionally(new IOException(PlainText.line(reason), failure));
+      reply.completeExceptionally(new IOException(PlainText.line(describe(failure)), failure));
     }
+  }
+
+  /** Includes the root cause, because a client may throw the same exception for every failure. */
+  private static String describe(Throwable failure) {
+    String text =
+        failure instanceof IOException && failure.getMessage() != null
+            ? failure.getMessage()
+            : failure.toString();
+    Throwable root = failure;
+    for (int depth = 0; depth < MAX_CAUSE_DEPTH; depth++) {
+      root = requireNonNullElse(root.getCause(), root);
+    }
+    return root.equals(failure) || text.contains(root.toString()) ? text : text + ": " + root;
   }
 
   private static IOException noReply(String address, Duration timeout) {
@@ -188,6 +207,6 @@ public final class ByteClient {
   /** Fails all pending calls and any subsequent calls. Does not block. */
   void close() {
     closed = true;
-    pending.forEach(reply -> reply.completeExceptionally(closedFailure()));
+    pending.keySet().forEach(reply -> reply.completeExceptionally(closedFailure()));
   }
 }

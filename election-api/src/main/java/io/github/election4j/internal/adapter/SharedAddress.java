@@ -128,8 +128,9 @@ final class SharedAddress {
    */
   CompletableFuture<Void> leave(String group) {
     router.remove(group);
+    // A virtual thread could be starved, and the address would then stay in use.
     return router.isEmpty()
-        ? CompletableFuture.runAsync(this::closeIfUnused, Thread::startVirtualThread)
+        ? CompletableFuture.runAsync(this::closeIfUnused, Thread.ofPlatform().daemon()::start)
         : CompletableFuture.completedFuture(null);
   }
 

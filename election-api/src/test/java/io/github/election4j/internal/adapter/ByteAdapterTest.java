@@ -5,6 +5,7 @@
 package io.github.election4j.internal.adapter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,6 +21,7 @@ import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -156,8 +158,8 @@ class ByteAdapterTest {
 
   @Test
   @DisplayName(
-      "When called from a platform thread, the ByteTransport adapter also uses a platform thread,"
-          + " because virtual threads may be starved")
+      "When called from a platform thread, the ByteTransport adapter uses platform threads for"
+          + " requests and envelopes, because virtual threads may be starved")
   void kindOfThread() throws IOException {
     Queue<Boolean> virtual = new ConcurrentLinkedQueue<>();
     Callable<byte[]> noReply =
@@ -168,7 +170,45 @@ class ByteAdapterTest {
 
     try (Transport transport = openWithCall(noReply)) {
       assertThrows(IOException.class, () -> transport.call(PEER, STATUS, Await.TIMEOUT));
+      Future<Envelope> reply =
+          ((EnvelopeTransport) transport).exchange(PEER, ENVELOPE, Await.TIMEOUT);
+      assertThrows(ExecutionException.class, reply::get);
     }
-    assertEquals(List.of(false), List.copyOf(virtual));
+
+    assertEquals(List.of(false, false), List.copyOf(virtual));
+  }
+
+  @Test
+  @DisplayName("Calls that hang for one address do not use up the limit of another address")
+  void limitForEachAddress() throws IOException {
+    CompletableFuture<byte[]> never = new CompletableFuture<>();
+    try (EnvelopeTransport transport = (EnvelopeTransport) openWithCall(never::join)) {
+      for (int call = 0; call < 1_000; call++) {
+        assertFalse(transport.exchange(PEER, ENVELOPE, Await.TIMEOUT).isDone());
+      }
+
+      assertTrue(transport.exchange(PEER, ENVELOPE, Await.TIMEOUT).isCompletedExceptionally());
+      assertFalse(
+          transport.exchange(Member.of("c", "elsewhere"), ENVELOPE, Await.TIMEOUT).isDone());
+    } finally {
+      never.complete(null);
+    }
+  }
+
+  @Test
+  @DisplayName("The message of a failed call includes the root cause")
+  void rootCause() throws IOException {
+    Callable<byte[]> failing =
+        () -> {
+          throw new IOException(
+              "no connection",
+              new IllegalStateException("wrapped", new UnknownHostException("there")));
+        };
+    try (Transport transport = openWithCall(failing)) {
+      assertEquals(
+          "no connection: java.net.UnknownHostException: there",
+          assertThrows(IOException.class, () -> transport.call(PEER, STATUS, Await.TIMEOUT))
+              .getMessage());
+    }
   }
 }
