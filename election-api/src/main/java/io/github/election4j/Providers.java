@@ -187,7 +187,8 @@ final class Providers {
         if (seen.add(provider.type())) {
           make(provider, nameOf, found);
         }
-      } catch (ServiceConfigurationError broken) {
+      } catch (ServiceConfigurationError | LinkageError broken) {
+        // hasNext() throws a LinkageError if a supertype of the provider is missing.
         failures++;
         found.broken().add(withCause(broken));
       }

@@ -13,6 +13,7 @@ import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionObserverProvider;
 import java.io.IOException;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -230,6 +231,22 @@ class ProvidersTest {
     Exception fault = assertThrows(ElectionException.class, () -> found.get(2).observe(election));
     assertTrue(fault.getMessage().contains("module plugins"), fault.getMessage());
     assertTrue(fault.getMessage().contains("out of order"), fault.getMessage());
+  }
+
+  @Test
+  @DisplayName(
+      "A provider whose supertype is missing does not prevent other providers from loading")
+  void missingSupertype() throws IOException {
+    plugins.observer("Library", true).observer("Working", true);
+    plugins.write("Orphan", "package plugins; public class Orphan extends Library {}");
+    try (URLClassLoader loader =
+        plugins.installOnClassPath(
+            ElectionObserverProvider.class.getName(), "plugins.Orphan", "plugins.Working")) {
+      Files.delete(plugins.folder().resolve("classes/plugins/Library.class"));
+      use(loader);
+
+      assertEquals("plugins.Working", new Providers().observers().getFirst().getClass().getName());
+    }
   }
 
   private void installThreeTransports() throws IOException {

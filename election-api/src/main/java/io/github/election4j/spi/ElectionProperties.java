@@ -191,7 +191,11 @@ public final class ElectionProperties {
         members.add(
             needsPorts(properties) ? PropertyValues.member(text) : memberAtAnyAddress(text));
       } catch (IllegalArgumentException invalid) {
-        properties.refuse(MEMBER, "'" + text + "'", "expected " + invalid.getMessage());
+        // A transport that is passed to the builder is unknown here.
+        String advice = ". For a custom transport, also set " + properties.name("transport");
+        boolean lacksPort = needsPorts(properties) && !text.matches("[^=]*|.*:\\d*");
+        String rule = "expected " + invalid.getMessage() + (lacksPort ? advice : "");
+        properties.refuse(MEMBER, "'" + text + "'", rule);
       }
     }
     if (members.size() < texts.size()) {

@@ -65,7 +65,7 @@ public final class TransportArguments {
           return provider;
         }
         found.add(provider.name());
-      } catch (ServiceConfigurationError broken) {
+      } catch (ServiceConfigurationError | RuntimeException | LinkageError broken) {
         found.add("a broken one (%s)".formatted(requireNonNullElse(broken.getCause(), broken)));
       }
     }
