@@ -65,7 +65,9 @@ module io.github.election4j {
   exports io.github.election4j.spi;
   exports io.github.election4j.wire;
   exports io.github.election4j.internal.adapter to
-      io.github.election4j.cli;
+      io.github.election4j.cli,
+      io.github.election4j.core,
+      io.github.election4j.spring;
   exports io.github.election4j.internal.address to
       io.github.election4j.cli,
       io.github.election4j.core,

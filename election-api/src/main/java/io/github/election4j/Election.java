@@ -368,7 +368,8 @@ public interface Election extends AutoCloseable {
    * Stops this member, after a hand-over if it is the leader. This method interrupts the tasks,
    * delivers the remaining events up to {@link ElectionEvent.Stopped} to the listeners, and closes
    * the transport and the vote store. When it returns, this member is not the leader, and its
-   * address and state directory are free.
+   * address and state directory are free. With a custom transport, close the election before the
+   * server or connection that carries it, because a closing member must still answer requests.
    *
    * <p>This method blocks for at most the {@linkplain ElectionBuilder#closeTimeout close timeout}.
    * A replica whose vote the other members still need may block longer, by up to the duration of

@@ -213,6 +213,9 @@ public final class ElectionBuilder {
    * Closing the member includes the hand-over. On Windows, Ctrl-C runs shutdown hooks, but {@code
    * taskkill /f} and {@link Process#destroy} do not.
    *
+   * <p>Shutdown hooks run concurrently. If your own hook stops a server or connection that carries
+   * a custom transport, let that hook call {@link Election#close} first.
+   *
    * @param enabled true to install the hook; by default false, so the program must close the member
    *     itself
    * @return this builder

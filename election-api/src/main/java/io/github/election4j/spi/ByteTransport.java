@@ -25,6 +25,9 @@ import java.util.function.Predicate;
  * rejects malformed or oversized messages. All features work over such a transport, including the
  * records of scheduled jobs, many groups at one address, and the {@code election} command.
  *
+ * <p><b>Close the {@code Election} before the server or connection that carries it.</b> A closing
+ * member must still answer requests, or its stop has the effect of a crash.
+ *
  * <p>A message may be lost, delayed, duplicated or reordered, but must not be changed. All methods
  * must be thread-safe. Check an implementation with {@code ByteTransportContract} from the test
  * kit.
@@ -56,11 +59,18 @@ public interface ByteTransport extends TransportProvider {
    * as requests can be received. This method is called only once for all {@code Election} instances
    * in a process that have the same address and the same {@linkplain #name transport name}.
    *
+   * <p><b>The library assumes that requests can arrive once this method has returned,</b> so start
+   * a shared server before the {@code Election}. A member that has lost its disk waits only a few
+   * seconds for a call from its cluster, and may then form a second cluster. The Spring starter
+   * counts that wait from when the servers of the context have started.
+   *
    * <p><b>Fail if another process already serves the address,</b> if the transport can detect this.
    * Two processes with the same address act as the same member, so two leaders can be active.
    *
    * @param address this member's address
-   * @param handler answers the requests. The handler may block, so give each request its own thread
+   * @param handler answers the requests. The handler may block, so give each request its own
+   *     thread. A request must not queue for the application's worker threads, or slow requests
+   *     cause a failover
    * @return a handle whose {@code close} method stops serving and frees the address within a
    *     second; never null. The library closes the handle once, when the last {@code Election} at
    *     the address is closed
@@ -71,7 +81,8 @@ public interface ByteTransport extends TransportProvider {
   /**
    * Returns the size of the largest request or reply that this transport can carry. The library
    * never sends a larger message. A small limit restricts the number of members, because the member
-   * list must fit into one message. All members must have the same limit.
+   * list must fit into one message: a longer list is refused, and a further replica waits. All
+   * members must have the same limit.
    *
    * @return a constant size of at least {@link #MIN_MESSAGE_BYTES}; by default {@link
    *     WireLimits#MAX_MESSAGE_BYTES}

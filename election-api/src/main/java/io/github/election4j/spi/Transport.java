@@ -32,6 +32,7 @@ public interface Transport extends AutoCloseable {
   /**
    * Starts delivering requests from other members to a handler. Returns without blocking. Called
    * once: a second call, or a call after {@link #close()}, throws {@link IllegalStateException}.
+   * The engine assumes that requests can arrive from this call until {@link #close()}.
    *
    * @param handler answers requests and receives evidence; not null
    */

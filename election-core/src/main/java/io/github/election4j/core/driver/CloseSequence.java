@@ -11,6 +11,7 @@ import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.wire.Configuration;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -51,6 +52,7 @@ public final class CloseSequence {
   private final CompletableFuture<?> ended;
   private final CompletableFuture<?> handedOver;
   private volatile Duration extension = Duration.ZERO;
+  private volatile boolean timedOut;
 
   private CloseSequence(GroupDriver driver, PublishedView view, Clock clock, MemberLog log) {
     this.driver = driver;
@@ -94,6 +96,14 @@ public final class CloseSequence {
         });
   }
 
+  /**
+   * Whether the hand-over did not finish, or a replica has stopped waiting for the other members to
+   * take its vote.
+   */
+  public boolean hasTimedOut() {
+    return timedOut;
+  }
+
   /** How much of {@link GroupDriver#closeExtension} this close has used. */
   public Duration extension() {
     return extension;
@@ -101,6 +111,9 @@ public final class CloseSequence {
 
   @SuppressWarnings("FutureReturnValueIgnored") // finish() waits for the view instead.
   private void closeMachine() {
+    Configuration members = view.current().cluster().configuration();
+    boolean keptVote = members.isVoter(log.member()) && members.members().size() > 1;
+    timedOut = !handedOver.isDone() || (driver.isReplica() && keptVote && !ended.isDone());
     if (!doesNotLead(view.current())) {
       log.warning(
           "Closed without a hand-over, because the hand-over did not finish within closeTimeout."

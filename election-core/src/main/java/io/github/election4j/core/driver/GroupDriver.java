@@ -299,6 +299,10 @@ public final class GroupDriver {
     return moved;
   }
 
+  public MachineSettings settings() {
+    return machineSettings;
+  }
+
   public boolean isReplica() {
     return machine.isReplica();
   }

@@ -37,8 +37,8 @@ import java.util.OptionalLong;
  *       election timeout, which may be stretched. The call can come too late, for example if the
  *       JVM's DNS cache (30 s by default) still has the founder's old address.
  *   <li><b>The contact wait</b> ({@link MachineSettings#contactWaitNanos}) is how long a founder
- *       waits for silent peers. It begins when the first vote record is durable, and is extended by
- *       pauses of the process.
+ *       waits for silent peers. It begins when the first vote record is durable and requests can
+ *       arrive, and is extended by pauses of the process.
  *   <li><b>A wrong list</b> can be corrected by a restart. The new list replaces an unconfirmed
  *       list, and the vote and the promises are kept. To keep this correction possible, a founder
  *       with a configured list abandons its bootstrap for a cluster of another origin only if that
@@ -64,6 +64,8 @@ final class BootstrapRules {
    * record is durable, and again after a leader has been elected.
    */
   private OptionalLong waitEndNanos = OptionalLong.empty();
+
+  private boolean reachable = true;
 
   BootstrapRules(
       RaftState state,
@@ -113,6 +115,17 @@ final class BootstrapRules {
   }
 
   /**
+   * Starts the contact wait again when this node becomes reachable. Safety: an existing cluster
+   * cannot call an unreachable node, so that time must not count as waiting time.
+   */
+  void setReachable(boolean isReachable, long nowNanos) {
+    if (!reachable && waitEndNanos.isPresent()) {
+      waitEndNanos = OptionalLong.of(nowNanos + state.settings.contactWaitNanos());
+    }
+    reachable = isReachable;
+  }
+
+  /**
    * Extends the contact wait by a pause of this process. Safety: a paused process cannot read the
    * requests of an existing cluster, so the pause must not count as waiting time.
    */
@@ -133,7 +146,9 @@ final class BootstrapRules {
     return BootstrapState.isBeforeFirstElection(list)
         && !BootstrapState.isDiscovered(list)
         && !allFoundersAgree()
-        && (waitEndNanos.isEmpty() || !NanoTime.isDue(waitEndNanos.getAsLong(), nowNanos));
+        && (!reachable
+            || waitEndNanos.isEmpty()
+            || !NanoTime.isDue(waitEndNanos.getAsLong(), nowNanos));
   }
 
   /**

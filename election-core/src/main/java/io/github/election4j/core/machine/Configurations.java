@@ -138,7 +138,7 @@ public final class Configurations {
     return with(member, ConfigurationMember.UNKNOWN_IDENTITY);
   }
 
-  static ConfigurationMember newcomer(Member member) {
+  public static ConfigurationMember newcomer(Member member) {
     return with(member, ConfigurationMember.EXPECTED_IDENTITY);
   }
 

@@ -15,6 +15,7 @@ import io.github.election4j.wire.Verdict;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -94,6 +95,11 @@ final class DiscoveredBootstrap {
       return;
     }
     Configuration list = Configurations.discovered(discovered.founders());
+    Optional<String> tooLarge = state.settings.messageLimit().fault(list.members());
+    if (tooLarge.isPresent()) {
+      warnings.warnOnce(state.self, "size", "No cluster can form, because " + tooLarge.get() + ".");
+      list = Configuration.NONE;
+    }
     found = list.names(state.self) ? list : Configuration.NONE;
     List<Member> asked = list.names(state.self) ? discovered.others() : List.of();
     others = asked.stream().map(Member::id).collect(Collectors.toUnmodifiableSet());

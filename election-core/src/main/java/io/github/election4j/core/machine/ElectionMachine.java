@@ -142,6 +142,7 @@ public final class ElectionMachine {
     switch (input) {
       case Input.Started first -> start(first.eligible(), nowNanos);
       case Input.EligibilityChanged changed -> setEligible(changed.eligible(), nowNanos);
+      case Input.ReachabilityChanged to -> bootstrap.setReachable(to.reachable(), nowNanos);
       case Input.TimerFired ignored -> onTimer(nowNanos);
       case Input.RequestReceived received -> {
         PeerReply reply = voter.onRequest(received.request(), received.caller(), nowNanos);

@@ -30,6 +30,12 @@ public sealed interface Input {
   record EligibilityChanged(boolean eligible) implements Input {}
 
   /**
+   * Reports whether requests can arrive, for a transport inside a server that starts after the
+   * node. Without this input, the node counts as reachable from its start.
+   */
+  record ReachabilityChanged(boolean reachable) implements Input {}
+
+  /**
    * The timer requested by the last {@link Effect.ArmTimer} has fired. It may fire early or late.
    */
   record TimerFired() implements Input {}

@@ -25,7 +25,8 @@ public record MachineSettings(
     double maxClockDrift,
     int minimumQuorum,
     Activation activation,
-    long maxPromiseNanos) {
+    long maxPromiseNanos,
+    MessageLimit messageLimit) {
 
   /**
    * The number of heartbeats that a leader sends within one long promise. With the usual ratios
@@ -48,7 +49,19 @@ public record MachineSettings(
       double maxClockDrift,
       int minimumQuorum,
       Activation activation) {
-    this(timing, promiseNanos, maxClockDrift, minimumQuorum, activation, promiseNanos);
+    this(
+        timing,
+        promiseNanos,
+        maxClockDrift,
+        minimumQuorum,
+        activation,
+        promiseNanos,
+        MessageLimit.NONE);
+  }
+
+  public MachineSettings with(MessageLimit limit) {
+    return new MachineSettings(
+        timing, promiseNanos, maxClockDrift, minimumQuorum, activation, maxPromiseNanos, limit);
   }
 
   /**
@@ -101,7 +114,8 @@ public record MachineSettings(
         maxClockDrift,
         minimumQuorum,
         activation,
-        Math.max(promiseNanos, longest));
+        Math.max(promiseNanos, longest),
+        messageLimit);
   }
 
   /**

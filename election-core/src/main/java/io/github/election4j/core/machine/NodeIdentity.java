@@ -5,6 +5,8 @@
 package io.github.election4j.core.machine;
 
 import io.github.election4j.Member;
+import io.github.election4j.wire.VoteRecord;
+import java.util.Optional;
 
 /**
  * Describes the local member at its start. The node uses {@code identityHint} only if it has no
@@ -33,6 +35,11 @@ public record NodeIdentity(
 
   public NodeIdentity(Member self, long incarnationHint, long identityHint) {
     this(self, incarnationHint, identityHint, "state directory", false, false);
+  }
+
+  /** Returns the incarnation with which the node starts, given the stored vote record. */
+  public long incarnationAfter(Optional<VoteRecord> loaded) {
+    return Math.max(incarnationHint, loaded.map(VoteRecord::incarnation).orElse(0L) + 1);
   }
 
   public NodeIdentity withStorage(String newStorage) {

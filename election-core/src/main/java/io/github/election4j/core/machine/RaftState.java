@@ -111,7 +111,7 @@ final class RaftState {
     this.firstStart = loaded.isEmpty();
     this.hasCofounders = founders.voterCount() > 1;
     VoteRecord record = BootstrapState.initialRecord(loaded, founders, identity.identityHint());
-    long incarnation = Math.max(identity.incarnationHint(), record.incarnation() + 1);
+    long incarnation = identity.incarnationAfter(loaded);
     this.durable =
         new DurableState(
             new Sender(self, incarnation, record.identity(), identity.self().priority()), record);

@@ -71,9 +71,22 @@ final class Reconfiguration {
       return false;
     }
     Optional<String> error =
-        ReconfigurationPlanner.validate(members, state.settings.minimumQuorum());
+        ReconfigurationPlanner.validate(members, state.settings.minimumQuorum())
+            .or(() -> sizeFault(members.stream().map(Configurations::newcomer).toList()));
     error.ifPresent(reason -> report(MembersOutcome.REFUSED, reason));
     return error.isEmpty();
+  }
+
+  /**
+   * Returns why the transport cannot carry {@code members}. This is checked for the wanted list,
+   * and again for each step, because the first step holds both the old voters and the new members.
+   * A stored list that is already too large may still shrink.
+   */
+  private Optional<String> sizeFault(List<ConfigurationMember> members) {
+    MessageLimit limit = state.settings.messageLimit();
+    return limit
+        .fault(members)
+        .filter(any -> limit.bytesFor(members) > limit.bytesFor(state.configuration().members()));
   }
 
   private void want(List<ConfigurationMember> members, long nowNanos) {
@@ -227,7 +240,11 @@ final class Reconfiguration {
             peer -> handOver.isReady(leading, peer, nowNanos));
     switch (plan.next()) {
       case ReconfigurationPlanner.Step step -> {
-        if (!isHeld(step.configuration(), nowNanos)) {
+        Optional<String> tooLarge = sizeFault(step.configuration().members());
+        if (tooLarge.isPresent()) {
+          state.updateRoleState(leading.with(leading.change().withoutWanted()));
+          report(MembersOutcome.REFUSED, tooLarge.get());
+        } else if (!isHeld(step.configuration(), nowNanos)) {
           write(step.configuration());
         }
       }

@@ -43,7 +43,7 @@ final class Leading implements Phase {
   Leading(Parts parts, long term) {
     this.parts = parts;
     this.term = term;
-    monitor = new MemberMonitor(parts.book, parts.rules);
+    monitor = new MemberMonitor(parts.settings, parts.book, parts.rules);
     outages = new OutageRisks(parts.settings, parts.book, parts.rules);
   }
 

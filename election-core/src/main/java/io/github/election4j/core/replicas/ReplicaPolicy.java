@@ -28,7 +28,6 @@ import io.github.election4j.core.replicas.facts.ReportDetails;
 import io.github.election4j.core.replicas.facts.Since;
 import io.github.election4j.core.replicas.facts.Situation;
 import io.github.election4j.core.replicas.facts.Times;
-import io.github.election4j.core.replicas.members.MemberChoice;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.Sender;
@@ -50,7 +49,11 @@ public final class ReplicaPolicy {
   private final Waits waits;
   private Phase phase;
 
-  /** Whether the list includes this replica. One that is listed late still needs time to join. */
+  private boolean reachable = true;
+
+  /**
+   * Whether this replica is both listed and reachable. From then on, it still needs time to join.
+   */
   private final Since<Boolean> listed = new Since<>();
 
   /** Why this replica has started again, until it is a member. */
@@ -138,6 +141,11 @@ public final class ReplicaPolicy {
     return new WallClocks(book, wallMillis, nowNanos).medianMillis(founders);
   }
 
+  /** See {@link Input.ReachabilityChanged}. */
+  public void setReachable(boolean reachable) {
+    this.reachable = reachable;
+  }
+
   /** The member's close has begun. */
   public void leave() {
     state.leave();
@@ -177,8 +185,8 @@ public final class ReplicaPolicy {
       Configuration current = status.configuration();
       boolean full =
           status.leading().isPresent()
-              && current.members().size() >= MemberChoice.MAX_MEMBERS
-              && !current.names(caller.id());
+              && !current.names(caller.id())
+              && !settings.hasRoom(current.members(), caller);
       return full ? Report.State.FULL : Report.State.IN_CLUSTER;
     }
     return identityNanos >= bootstrapWaitNanos() && parts.rules.mayTakePart()
@@ -269,7 +277,7 @@ public final class ReplicaPolicy {
    * would replace working pods by such pods.
    */
   private boolean isStalled(Situation situation) {
-    boolean isListed = book.self().entry().isInRecentAnswer();
+    boolean isListed = reachable && book.self().entry().isInRecentAnswer();
     listed.update(isListed, situation.nowNanos());
     boolean waitedInVain =
         isListed

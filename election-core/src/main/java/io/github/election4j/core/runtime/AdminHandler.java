@@ -20,7 +20,6 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.OperatorMessages;
 import io.github.election4j.internal.report.MemberReport;
 import io.github.election4j.internal.report.StatusFlags;
-import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.RequestHandler.Answer;
 import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.spi.RequestRefusedException;
@@ -38,6 +37,9 @@ import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.WireCodec;
 import io.github.election4j.wire.WireLimits;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -46,6 +48,13 @@ import java.util.function.Function;
 
 /** Answers the queries of operators, and executes their commands if their origin is allowed. */
 final class AdminHandler {
+
+  /**
+   * If a reply is too large, voters with a trouble are omitted last, because {@code status --all}
+   * must see them.
+   */
+  private static final Comparator<PeerStatus> ORDER_OF_OMISSION =
+      Comparator.comparing(peer -> peer.member().voter() && peer.trouble().isPresent());
 
   private final DefaultElection election;
   private final Components parts;
@@ -105,22 +114,24 @@ final class AdminHandler {
       return reply(Outcome.NOT_ALLOWED, describeAllowed());
     }
     ElectionStatus status = election.status();
+    MemberReport own = ownReport();
+    List<PeerReport> peers =
+        new ArrayList<>(status.peers().stream().map(AdminHandler::report).toList());
     Function<Map<String, Long>, PeersReply> withNumbers =
-        numbers ->
-            new PeersReply(
-                parts.self(),
-                status.diagnosis().map(this::clip),
-                status.peers().stream().map(AdminHandler::report).toList(),
-                numbers);
-    int usedBytes =
-        new WireCodec(parts.settings().group()).encode(withNumbers.apply(Map.of())).length;
-    return withNumbers.apply(ownReport().encode(maxReplyBytes() - usedBytes));
+        numbers -> new PeersReply(parts.self(), status.diagnosis().map(this::clip), peers, numbers);
+    WireCodec codec = new WireCodec(parts.settings().group());
+    for (PeerStatus peer : status.peers().stream().sorted(ORDER_OF_OMISSION).toList()) {
+      if (codec.encode(withNumbers.apply(own.encode(0))).length <= maxReplyBytes()) {
+        break;
+      }
+      peers.remove(report(peer));
+    }
+    int usedBytes = codec.encode(withNumbers.apply(Map.of())).length;
+    return withNumbers.apply(own.encode(maxReplyBytes() - usedBytes));
   }
 
   private int maxReplyBytes() {
-    return parts.transport() instanceof EnvelopeTransport limited
-        ? limited.maxMessageBytes()
-        : WireLimits.MAX_MESSAGE_BYTES;
+    return parts.driver().settings().messageLimit().maxBytes();
   }
 
   private MemberReport ownReport() {

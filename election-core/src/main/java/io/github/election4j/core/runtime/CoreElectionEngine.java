@@ -12,6 +12,8 @@ import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.machine.BootstrapOptions;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.ElectionMachine;
+import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.machine.MessageLimit;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.monitor.OperatorMessages;
 import io.github.election4j.core.platform.Platform;
@@ -31,6 +33,7 @@ import io.github.election4j.spi.StartOptions;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
@@ -79,27 +82,43 @@ public final class CoreElectionEngine implements ElectionEngine {
       NonBlockingVoteStore store =
           open(plan, "its vote store cannot be opened", () -> openStore(plan));
       opened.push(store::close);
-      ElectionMachine machine =
-          newMachine(plan, options, open(plan, "its vote record cannot be read", store::load));
+      Optional<VoteRecord> loaded = open(plan, "its vote record cannot be read", store::load);
+      NodeIdentity identity = identityOf(plan, options, loaded);
+      String group = plan.settings().group();
       TransportContext context =
-          new TransportContext(
-              plan.settings().group(), plan.self(), machine.sender().incarnation());
+          new TransportContext(group, plan.self(), identity.incarnationAfter(loaded));
       Transport transport =
           open(
               plan,
               "it cannot listen on its address",
               () -> plan.seams().transport().open(context));
       opened.push(transport::close);
+      MachineSettings settings =
+          GroupDriver.machineSettings(plan.settings(), options)
+              .with(MessageLimit.of(group, transport));
+      Configuration founders = Configurations.bootstrap(plan.founders());
+      ElectionMachine machine =
+          new ElectionMachine(identity, settings, loaded, founders, platform.newRandom());
+      requireFoundersFit(machine);
       Components parts =
           Components.wire(
               hosts.acquire(), machine, store, transport, plan.settings(), plan.users());
-      DefaultElection election = new DefaultElection(parts, plan.seams().transport()::addressFault);
+      DefaultElection election = new DefaultElection(parts, plan.seams().transport());
       opened.push(election::close);
       start(plan, options, election);
       return election;
     } catch (Throwable failure) {
       opened.forEach(Runnable::run);
       throw failure;
+    }
+  }
+
+  /** A list that has had a leader is not checked, because only a running cluster can shorten it. */
+  private static void requireFoundersFit(ElectionMachine machine) {
+    Configuration list = machine.view().cluster().configuration();
+    Optional<String> fault = machine.settings().messageLimit().fault(list.members());
+    if (fault.isPresent() && list.id().equals(ConfigurationId.FIRST)) {
+      throw new ElectionException("the cluster cannot start, because " + fault.get());
     }
   }
 
@@ -157,7 +176,7 @@ public final class CoreElectionEngine implements ElectionEngine {
                     options.minimumFounders(),
                     options.replicaZone(),
                     pod,
-                    GroupDriver.machineSettings(plan.settings(), options)));
+                    parts.driver().settings()));
     ReplicaLookups lookups = new ReplicaLookups(parts, list);
     ReplicaDriver replica =
         new ReplicaDriver(
@@ -221,26 +240,16 @@ public final class CoreElectionEngine implements ElectionEngine {
     };
   }
 
-  private ElectionMachine newMachine(
+  private NodeIdentity identityOf(
       ElectionPlan plan, StartOptions options, Optional<VoteRecord> loaded) {
-    NodeIdentity identity;
     if (options.replicas().isPresent()) {
-      identity =
-          NodeIdentity.ofReplica(
-              plan.self(), platform.wallTime().toEpochMilli(), platform.nextSecret());
-    } else {
-      NodeIdentity stored = new NodeIdentity(plan.self(), 1, ConfigurationMember.UNKNOWN_IDENTITY);
-      identity =
-          (loaded.isPresent() ? stored : newIdentity(plan))
-              .withStorage(describe(plan.seams().storage()))
-              .withFirstTermFromClock(options.firstTermFromClock());
+      return NodeIdentity.ofReplica(
+          plan.self(), platform.wallTime().toEpochMilli(), platform.nextSecret());
     }
-    return new ElectionMachine(
-        identity,
-        GroupDriver.machineSettings(plan.settings(), options),
-        loaded,
-        Configurations.bootstrap(plan.founders()),
-        platform.newRandom());
+    NodeIdentity stored = new NodeIdentity(plan.self(), 1, ConfigurationMember.UNKNOWN_IDENTITY);
+    return (loaded.isPresent() ? stored : newIdentity(plan))
+        .withStorage(describe(plan.seams().storage()))
+        .withFirstTermFromClock(options.firstTermFromClock());
   }
 
   /** Empty for a joining member and for a replica, whose plans name no founders and expect none. */

@@ -28,7 +28,9 @@ import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.internal.adapter.HostedMember;
 import io.github.election4j.internal.work.LeaderWork;
+import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.wire.ConfigurationId;
 import java.time.Duration;
 import java.util.List;
@@ -36,13 +38,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * The API of a running member. It checks arguments, and passes each call to the part that owns it.
  */
-final class DefaultElection implements Election {
+final class DefaultElection implements Election, HostedMember {
 
   private final Components parts;
   private final PublishedView view;
@@ -51,16 +52,17 @@ final class DefaultElection implements Election {
   private final HandOverCommand handOver;
   private final MembersCommand membersCommand;
   private final Shutdown shutdown;
+  private final boolean isHosted;
 
-  /** {@code addressFault} is the transport's check of an address. */
-  DefaultElection(Components parts, Function<String, Optional<String>> addressFault) {
+  DefaultElection(Components parts, TransportProvider transport) {
     this.parts = parts;
     view = parts.view();
     blocking = parts.blocking();
     work = parts.driver().work();
     handOver = new HandOverCommand(parts);
-    membersCommand = new MembersCommand(parts, addressFault);
-    shutdown = new Shutdown(parts);
+    membersCommand = new MembersCommand(parts, transport::addressFault);
+    isHosted = !"socket".equals(transport.name());
+    shutdown = new Shutdown(parts, isHosted);
   }
 
   Components parts() {
@@ -73,6 +75,16 @@ final class DefaultElection implements Election {
 
   Shutdown shutdown() {
     return shutdown;
+  }
+
+  @Override
+  public boolean isHosted() {
+    return isHosted;
+  }
+
+  @Override
+  public void setReachable(boolean reachable) {
+    blocking.submit(new Input.ReachabilityChanged(reachable));
   }
 
   @Override

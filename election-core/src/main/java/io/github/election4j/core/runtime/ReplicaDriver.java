@@ -172,6 +172,9 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   @Override
   public void afterStep(Input input) {
+    if (input instanceof Input.ReachabilityChanged change) {
+      policy.setReachable(change.reachable());
+    }
     NodeView view = parts.view().current();
     boolean changed =
         view.role() != reviewed.role()

@@ -28,6 +28,7 @@ final class RequestRouter implements RequestHandler {
   private final BlockingDriver blocking;
   private final PeerHandler peers;
   private final AdminHandler admin;
+  private final Shutdown shutdown;
   private final ReplaceableTransport transport;
 
   RequestRouter(DefaultElection election) {
@@ -36,13 +37,17 @@ final class RequestRouter implements RequestHandler {
     blocking = parts.blocking();
     peers = new PeerHandler(parts.driver(), parts.settings(), parts.monitor(), parts.log());
     admin = new AdminHandler(election);
+    shutdown = election.shutdown();
     transport = parts.transport();
   }
 
   @Override
   public void receive(Request request, Origin origin, Answer answer) {
     switch (request) {
-      case PeerRequest fromPeer -> peers.receive(fromPeer, origin, answer);
+      case PeerRequest fromPeer -> {
+        shutdown.onRequest();
+        peers.receive(fromPeer, origin, answer);
+      }
       case ControlRequest fromOperator -> admin.receive(fromOperator, origin, answer);
     }
   }

@@ -29,6 +29,12 @@ final class Shutdown {
   /** Longer, because a line that is not written when the shutdown hooks return is lost. */
   private static final Duration LOG_FLUSH_TIMEOUT_AT_EXIT = Duration.ofMillis(500);
 
+  private static final String UNREACHABLE =
+      "This member could not leave or hand over in time, and no request has arrived since its close"
+          + " began. If the other members are running, the server or connection that carries the"
+          + " transport has probably stopped first. Close the election before that server or"
+          + " connection.";
+
   private final Components parts;
   private final GroupDriver driver;
   private final MemberLog log;
@@ -47,7 +53,14 @@ final class Shutdown {
   private final ReentrantLock warningLock = new ReentrantLock();
   private boolean warned;
 
-  Shutdown(Components parts) {
+  /**
+   * Whether the application may have stopped the server or connection that carries the transport. A
+   * request that arrives during the close rules that out.
+   */
+  private volatile boolean mayBeUnreachable;
+
+  Shutdown(Components parts, boolean isHosted) {
+    mayBeUnreachable = isHosted;
     this.parts = parts;
     driver = parts.driver();
     log = parts.log();
@@ -70,6 +83,13 @@ final class Shutdown {
 
   Optional<Thread> hook() {
     return hook;
+  }
+
+  /** Notes that a peer's request has arrived. */
+  void onRequest() {
+    if (begun.isDone()) {
+      mayBeUnreachable = false;
+    }
   }
 
   /** Begins the close, unless it has begun, and returns at once. */
@@ -115,6 +135,9 @@ final class Shutdown {
     queued = deadline.remainingNanos() < closeTimeout.toNanos() / 2;
     try {
       sequence.finish(closeTimeout, Shutdown::blockThenRun, parts.transport()::close);
+      if (sequence.hasTimedOut() && mayBeUnreachable) {
+        log.warning(UNREACHABLE);
+      }
       parts.events().close();
       awaitThreads(deadline.plus(sequence.extension()));
     } catch (RuntimeException | Error failure) {

@@ -153,4 +153,20 @@ class LoneFounderTest {
 
     assertEquals(Role.CANDIDATE, a.view().role());
   }
+
+  @Test
+  @DisplayName(
+      "A sole initial member counts its wait for an existing cluster from when its server listens")
+  void loneFounderWithLateServer() {
+    MachineDriver a = founder("a");
+    a.step(new Input.ReachabilityChanged(false));
+    a.pass(3 * WAIT);
+    a.step(new Input.ReachabilityChanged(true));
+    a.pass(WAIT - 1);
+    assertEquals(0, a.term());
+
+    a.step(new Input.ReachabilityChanged(true));
+    a.pass(2 * MachineDriver.HEARTBEAT);
+    assertTrue(a.isActive());
+  }
 }

@@ -541,4 +541,18 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
     assertTrue(progress.startsWith("Waiting for 2 of 3 replicas to reply"), progress);
   }
+
+  @Test
+  @DisplayName(
+      "A replica whose server starts late gets time to join before it reports that it is stalled")
+  void isNotStalledWhileUnreachable() {
+    listed = "ab";
+    policy.setReachable(false);
+    search(30);
+    policy.setReachable(true);
+    search(4);
+    assertFalse(stalled);
+    search(2);
+    assertTrue(stalled);
+  }
 }

@@ -9,9 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.ConfigurationException;
 import io.github.election4j.Election;
+import io.github.election4j.ElectionBuilder;
+import io.github.election4j.ElectionException;
 import io.github.election4j.Member;
 import io.github.election4j.Schedule;
+import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.internal.report.MemberReport;
 import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.spi.RequestHandler;
@@ -23,6 +27,7 @@ import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ControlReply;
 import io.github.election4j.wire.ControlReply.OrderReply;
 import io.github.election4j.wire.ControlReply.PeersReply;
+import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.ControlRequest;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Reply;
@@ -35,13 +40,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The members have no running peers, so no test depends on a lease. */
+/** Only a test with the tag real-time has running peers, and so depends on a lease. */
 @DisplayName("A member with a custom transport")
 class CustomTransportTest {
 
@@ -49,37 +57,7 @@ class CustomTransportTest {
   private static final Schedule HOURLY = Schedule.every(Duration.ofHours(1));
 
   private final Queue<String> lines = new ConcurrentLinkedQueue<>();
-  private final Direct direct = new Direct();
-
-  /** Calls the handler at an address directly, as the caller that the test has set. */
-  private static final class Direct implements ByteTransport {
-    private static final AtomicInteger NUMBERS = new AtomicInteger();
-
-    private final String name = "direct" + NUMBERS.incrementAndGet();
-    private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
-    private volatile Caller caller = Caller.at("somewhere");
-
-    @Override
-    public String name() {
-      return name;
-    }
-
-    @Override
-    public int maxMessageBytes() {
-      return MIN_MESSAGE_BYTES;
-    }
-
-    @Override
-    public byte[] call(String address, byte[] request, Duration timeout) {
-      return handlers.getOrDefault(address, (bytes, from) -> null).handle(request, caller);
-    }
-
-    @Override
-    public AutoCloseable serve(String address, Handler handler) {
-      handlers.put(address, handler);
-      return () -> handlers.remove(address);
-    }
-  }
+  private final DirectBytes direct = new DirectBytes();
 
   /** Implements all of {@link Transport}, and so hides the envelopes of the wrapped transport. */
   private record Wrapper(Transport inner) implements Transport {
@@ -106,12 +84,13 @@ class CustomTransportTest {
         .volatileVotes()
         .rehearse(false)
         .transport(transport)
-        .wording(
-            line -> {
-              lines.add(line);
-              return line;
-            })
+        .wording(this::record)
         .start();
+  }
+
+  private String record(String line) {
+    lines.add(line);
+    return line;
   }
 
   private long linesWith(String text) {
@@ -213,6 +192,109 @@ class CustomTransportTest {
           IllegalArgumentException.class,
           () -> election.schedule("\u8a08".repeat(256), HOURLY, run -> {}));
       assertEquals(1, election.jobs().size());
+    }
+  }
+
+  @Test
+  @DisplayName("The error for a member's address without a port names the property transport")
+  void membersProperty() {
+    Map<String, String> properties = Map.of("e.id", "a", "e.members", "a=reports.a");
+    ElectionBuilder builder =
+        Election.builderFrom(properties, "e").volatileVotes().transport(direct);
+    String error = assertThrows(ConfigurationException.class, builder::start).getMessage();
+
+    assertTrue(error.contains("also set transport"), error);
+  }
+
+  private ElectionBuilder soleVoter(List<Member> members) {
+    return Election.builder("a")
+        .settings(Clusters.QUICK)
+        .members(members)
+        .volatileVotes()
+        .rehearse(false)
+        .transport(direct);
+  }
+
+  private static List<Member> withObservers(int count) {
+    return Stream.concat(
+            Stream.of(SELF),
+            IntStream.range(10, 10 + count)
+                .mapToObj(
+                    n -> Member.of("reader-" + n, "reader-" + n + ".orders.internal").asObserver()))
+        .toList();
+  }
+
+  @Test
+  @DisplayName("A first start with a member list that does not fit is refused with the sizes")
+  void tooManyFounders() {
+    String error =
+        assertThrows(ElectionException.class, soleVoter(withObservers(30))::start).getMessage();
+
+    // By the formula of the protocol page, the frame has 1,712 bytes, of which 25 are its header.
+    assertTrue(error.matches(".* 31 members .* 1687 bytes.* 1175\\..*"), error);
+    Await.until("the address is free", direct.handlers::isEmpty);
+  }
+
+  @Test
+  @DisplayName(
+      "A leader with the longest list that fits refuses a further member, and still answers an"
+          + " operator")
+  void fullCluster() throws Exception {
+    try (Election election = soleVoter(List.of(SELF)).start()) {
+      Await.until("it leads", election::isLeader);
+      election.updateMembers(withObservers(19), Await.TIMEOUT);
+
+      String error =
+          assertThrows(
+                  ElectionException.class,
+                  () -> election.updateMembers(withObservers(20), Await.TIMEOUT))
+              .getMessage();
+
+      assertTrue(error.contains("maxMessageBytes"), error);
+      direct.caller = direct.caller.onThisMachine();
+      assertEquals(
+          20,
+          ((StatusReply) ask(new ControlRequest.StatusRequest())).configuration().members().size());
+      assertFalse(((PeersReply) ask(new ControlRequest.PeersRequest())).peers().isEmpty());
+    }
+  }
+
+  private Election replica(String list, String address) {
+    return Election.builder()
+        .replicas(list)
+        .replicaAddress(address)
+        .rehearse(false)
+        .transport(direct)
+        .wording(this::record)
+        .start();
+  }
+
+  @Test
+  @DisplayName("Replicas whose list does not fit say why no cluster forms")
+  void tooManyReplicas() {
+    List<String> list = withObservers(30).stream().map(Member::address).toList();
+    try (Election election = replica(String.join(",", list), SELF.address())) {
+      Await.until(
+          "it gives the sizes", () -> election.health().detail().contains("31 members needs"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("real-time")
+  @DisplayName("A replica warns only if its server has stopped before its close")
+  void serverStopsFirst(boolean stopsFirst) {
+    try (Election one = replica("one,two", "one");
+        Election two = replica("one,two", "two")) {
+      Await.until("both are ready", () -> one.health().ready() && two.health().ready());
+      Election leader = one.isLeader() ? one : two;
+      if (stopsFirst) {
+        direct.handlers.remove(leader.status().memberId());
+      }
+      Election.closeAll(List.of(leader));
+      MemberLog.flush(Await.TIMEOUT);
+
+      assertEquals(stopsFirst, linesWith("no request has arrived") > 0, lines::toString);
     }
   }
 }

@@ -220,7 +220,7 @@ class RehearsalTest {
         });
     parts.blocking().start(true);
     hangs.await();
-    new Shutdown(parts).close();
+    new Shutdown(parts, /* isHosted= */ false).close();
     assertTrue(parts.view().current().isEnded());
     assertEquals(List.of(), parts.threads().running());
     goesOn.countDown();

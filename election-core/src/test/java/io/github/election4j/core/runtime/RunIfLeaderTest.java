@@ -17,6 +17,7 @@ import io.github.election4j.TaskStatus;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
+import io.github.election4j.transport.inmemory.InMemoryTransportProvider;
 import io.github.election4j.wire.PeerRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,7 +54,7 @@ class RunIfLeaderTest {
   }
 
   private static Election election(HandDrivenGroup group) {
-    return new DefaultElection(group.parts(), address -> Optional.empty());
+    return new DefaultElection(group.parts(), new InMemoryTransportProvider());
   }
 
   /** Starts a run that ignores its interrupt until it gets a permit. */

@@ -145,6 +145,9 @@ public final class EmptyStartRun extends GrowingCluster {
       keepOneContact(lost, intact, evidence);
     }
     lost.forEach(this::start);
+    if (!evidence && !discovered && random.nextBoolean()) {
+      listenLate(lost);
+    }
     if (evidence && !discovered) {
       pass(MAX_RECONNECT_NANOS);
       lost.forEach(this::requireInformed);
@@ -153,6 +156,22 @@ public final class EmptyStartRun extends GrowingCluster {
     network().heal();
     changeMembersTo(intact);
     changeMembersTo(members);
+  }
+
+  /**
+   * The nodes' servers start after the contact wait would have ended. Until then, their own calls
+   * are lost too.
+   */
+  private void listenLate(List<SimulatedNode> hosted) {
+    for (SimulatedNode node : hosted) {
+      network().isolate(node.index());
+      node.deliver(new Input.ReachabilityChanged(false));
+    }
+    pass(2 * STRETCHING.contactWaitNanos());
+    for (SimulatedNode node : hosted) {
+      network().reconnect(node.index());
+      node.deliver(new Input.ReachabilityChanged(true));
+    }
   }
 
   /** Never all of several listed founders: they would agree at once, and need ask nobody else. */

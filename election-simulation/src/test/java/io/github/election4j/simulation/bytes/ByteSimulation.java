@@ -44,7 +44,7 @@ public final class ByteSimulation implements LongFunction<SeedOutcome> {
     return outcomeOf(seed, run, plan.toString(), cluster::run, cluster::leaderships);
   }
 
-  private static SeedOutcome outcomeOf(
+  static SeedOutcome outcomeOf(
       long seed, RunContext run, String plan, Runnable cluster, IntSupplier leaderships) {
     Optional<Violation> violation = Optional.empty();
     try (LoggedBugs bugs = LoggedBugs.watch()) {

@@ -118,6 +118,15 @@ class ByteSimulationTest {
                         .equals(Optional.of(Invariant.ONE_ACTIVE_LEADER))));
   }
 
+  @Test
+  @DisplayName("A cluster that outgrows the message limit of its ByteTransport keeps its leader")
+  void keepLeaderAtMessageLimit() {
+    for (long seed = 1; seed <= Long.getLong("adapter.runs", 2); seed++) {
+      SeedOutcome outcome = GrowthRun.of(seed);
+      assertEquals(Optional.empty(), outcome.violation(), outcome::describe);
+    }
+  }
+
   private static void requireNoViolation(Function<SeedRunner, Optional<SeedOutcome>> seeds) {
     SeedRunner runner = new SeedRunner();
     Optional<SeedOutcome> failed = seeds.apply(runner);

@@ -152,7 +152,8 @@ public final class Host {
     ElectionMachine machine =
         new ElectionMachine(
             new NodeIdentity(self, 1, identity),
-            GroupDriver.machineSettings(group.settings(), drawOptions(group)),
+            GroupDriver.machineSettings(group.settings(), drawOptions(group))
+                .with(network.messageLimit(group.name())),
             loaded,
             Configurations.bootstrap(founders),
             parts.core().newRandom());

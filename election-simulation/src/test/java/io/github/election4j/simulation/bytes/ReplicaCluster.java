@@ -70,6 +70,10 @@ final class ReplicaCluster implements ReplicaHosts {
     orchestrator.run();
   }
 
+  Network network() {
+    return network;
+  }
+
   int leaderships() {
     return orchestrator.leaderships();
   }
@@ -83,7 +87,7 @@ final class ReplicaCluster implements ReplicaHosts {
   public Replica start(Launch launch) {
     int host = launch.host();
     GroupRecord group = groups.get(launch.application());
-    Member self = memberAt(host);
+    Member self = launch.settings().self();
     SimulatedProcess process = new SimulatedProcess(run, clocks.get(host));
     TransportPlatform sockets = new TransportPlatform(run, network, names, process, host);
     ProcessParts parts =
@@ -96,7 +100,7 @@ final class ReplicaCluster implements ReplicaHosts {
     ElectionMachine machine =
         new ElectionMachine(
             identity,
-            plan.machineSettings(),
+            launch.settings().machine(),
             Optional.empty(),
             Configuration.NONE,
             parts.core().newRandom());

@@ -11,6 +11,7 @@ import io.github.election4j.Activation;
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.machine.MessageLimit;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.NodeClock;
 import io.github.election4j.core.testkit.Timeline;
@@ -47,7 +48,8 @@ class InvariantsFireTest {
           0,
           1,
           Activation.WHEN_EXCLUSIVE,
-          400);
+          400,
+          MessageLimit.NONE);
 
   /** Those that no fault of the table breaks first, each with a test here but for the last. */
   private static final Set<Invariant> SHOWN_HERE =

@@ -39,6 +39,7 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
     SCENARIO,
     THREADS,
     EXPLORATION,
+    GROWTH,
     BYTES
   }
 

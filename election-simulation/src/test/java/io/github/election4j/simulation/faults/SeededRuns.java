@@ -10,6 +10,7 @@ import io.github.election4j.simulation.bootstrap.EmptyStartRun;
 import io.github.election4j.simulation.bootstrap.GatheringRun;
 import io.github.election4j.simulation.bootstrap.SurvivorsRun;
 import io.github.election4j.simulation.bytes.ByteSimulation;
+import io.github.election4j.simulation.bytes.GrowthRun;
 import io.github.election4j.simulation.bytes.SeedOutcome;
 import io.github.election4j.simulation.checks.Run;
 import io.github.election4j.simulation.hostile.Attack;
@@ -26,8 +27,9 @@ public final class SeededRuns implements MutantSearch {
 
   @Override
   public Result run(Mutant.Ground ground, long seed) {
-    if (ground == Mutant.Ground.BYTES) {
-      SeedOutcome outcome = new ByteSimulation().apply(seed);
+    if (ground == Mutant.Ground.BYTES || ground == Mutant.Ground.GROWTH) {
+      SeedOutcome outcome =
+          ground == Mutant.Ground.GROWTH ? GrowthRun.of(seed) : new ByteSimulation().apply(seed);
       return new Result(outcome.events(), outcome.violation());
     }
     Run run =
@@ -43,7 +45,7 @@ public final class SeededRuns implements MutantSearch {
           case RECORDS -> new RecordsRun(seed);
           case ATTACK -> Attack.of(seed);
           case CLUSTER -> new SimulatedRun(RunId.of(seed));
-          case BYTES, SCENARIO, THREADS, EXPLORATION ->
+          case BYTES, GROWTH, SCENARIO, THREADS, EXPLORATION ->
               throw new IllegalArgumentException(ground + " has no run of messages");
         };
     Optional<Violation> broken = run.violation();

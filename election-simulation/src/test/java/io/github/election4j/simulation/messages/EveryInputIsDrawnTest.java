@@ -37,7 +37,7 @@ class EveryInputIsDrawnTest {
   /**
    * Founders find one another in runs of their own, GatheringTest, and so do replicas,
    * ReplicaSimulationTest. {@code LeaseExpired} needs a reader beside a preempted step, which only
-   * the byte-level simulation has.
+   * the byte-level simulation has. Servers start late in {@code EmptyStartRun}.
    */
   private static final Set<String> DRAWN_ELSEWHERE =
       Set.of(
@@ -49,6 +49,7 @@ class EveryInputIsDrawnTest {
           "MembersChosen",
           "CaretakerWanted",
           "Restarted",
+          "ReachabilityChanged",
           "Moved");
 
   /** All founders are given the same members here, and a successor is rarely found unfit. */

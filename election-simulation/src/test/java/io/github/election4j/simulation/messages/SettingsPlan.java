@@ -61,7 +61,8 @@ public record SettingsPlan(List<MachineSettings> atFirst, List<MachineSettings> 
         settings.maxClockDrift(),
         settings.minimumQuorum(),
         settings.activation(),
-        settings.maxPromiseNanos());
+        settings.maxPromiseNanos(),
+        settings.messageLimit());
   }
 
   boolean hasOneMinimumQuorum() {

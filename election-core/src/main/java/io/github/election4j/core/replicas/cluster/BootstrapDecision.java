@@ -22,6 +22,9 @@ public sealed interface BootstrapDecision {
 
   record TooManyAddresses() implements BootstrapDecision {}
 
+  /** The transport cannot carry the list of the founders, for the reason {@code fault}. */
+  record TooLarge(String fault) implements BootstrapDecision {}
+
   /** The latest answer has fewer than {@code minimumFounders} addresses. */
   record TooFewAddresses(int size) implements BootstrapDecision {}
 

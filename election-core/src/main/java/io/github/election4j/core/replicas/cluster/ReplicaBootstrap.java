@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.replicas.cluster;
 
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.replicas.discovery.ListRules;
 import io.github.election4j.core.replicas.facts.AddressBook;
 import io.github.election4j.core.replicas.facts.Contact;
@@ -69,6 +70,12 @@ public final class ReplicaBootstrap {
     }
     if (needed.size() > WireLimits.MAX_MEMBERS) {
       return new BootstrapDecision.TooManyAddresses();
+    }
+    List<ConfigurationMember> list =
+        needed.stream().map(each -> Configurations.newcomer(each.member())).toList();
+    Optional<String> tooLarge = settings.machine().messageLimit().fault(list);
+    if (tooLarge.isPresent()) {
+      return new BootstrapDecision.TooLarge(tooLarge.get());
     }
     if (book.listSize() < settings.minimumFounders()) {
       return new BootstrapDecision.TooFewAddresses(book.listSize());

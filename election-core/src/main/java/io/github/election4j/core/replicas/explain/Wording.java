@@ -4,6 +4,8 @@
  */
 package io.github.election4j.core.replicas.explain;
 
+import static io.github.election4j.core.replicas.facts.ReplicaSettings.MAX_MEMBERS;
+
 import io.github.election4j.core.replicas.cluster.BootstrapDecision;
 import io.github.election4j.core.replicas.cluster.RestartReason;
 import io.github.election4j.core.replicas.discovery.ListRules;
@@ -12,7 +14,6 @@ import io.github.election4j.core.replicas.facts.LookupFailure;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.replicas.facts.Silence;
 import io.github.election4j.core.replicas.facts.Times;
-import io.github.election4j.core.replicas.members.MemberChoice;
 import io.github.election4j.wire.WireLimits;
 import java.util.List;
 import java.util.function.Function;
@@ -62,12 +63,18 @@ public final class Wording {
           withCountdown(of(bootstrap.obstacle()), bootstrap.remainingNanos());
       case Waits.ForRoom room ->
           new Explanation(
-              "This replica cannot join, because the cluster of %s has the maximum of %d members. Run fewer replicas."
-                  .formatted(room.leader(), MemberChoice.MAX_MEMBERS));
+              "This replica cannot join, because the cluster of %s has %s. Run fewer replicas."
+                  .formatted(room.leader(), maximum()));
       case Waits.ForAdmission admission ->
           waiting("to be admitted by the leader at " + admission.leader())
               .withMoreDetails(causeOf(admission));
     };
+  }
+
+  private String maximum() {
+    return settings.machine().messageLimit().maxBytes() < WireLimits.MAX_MESSAGE_BYTES
+        ? "as many members as the transport's maxMessageBytes() allows, or " + MAX_MEMBERS
+        : "the maximum of %d members".formatted(MAX_MEMBERS);
   }
 
   private static Explanation waiting(String forWhat) {
@@ -93,6 +100,8 @@ public final class Wording {
       case BootstrapDecision.TooManyAddresses ignored ->
           waiting(
               "until the replica list has at most %d addresses".formatted(WireLimits.MAX_MEMBERS));
+      case BootstrapDecision.TooLarge large ->
+          new Explanation("No cluster can form, because " + large.fault() + ".");
       case BootstrapDecision.TooFewAddresses few ->
           waiting(
               "until the replica list has %d addresses, as minimumFounders requires; it has %d"
@@ -221,9 +230,7 @@ public final class Wording {
       case RestartReason.ForeignLeader at ->
           "it had joined the cluster of another application: %s does not include the leader at %s, and that leader's replica list does not include this replica. Give each application its own group"
               .formatted(list, at.address());
-      case RestartReason.Full ignored ->
-          "it was dropped from a cluster that has the maximum of %d members"
-              .formatted(MemberChoice.MAX_MEMBERS);
+      case RestartReason.Full ignored -> "it was dropped from a cluster that has " + maximum();
       case RestartReason.MajorityLost ignored ->
           "its cluster has lost the majority of its voters: they are gone from %s, or new processes answer at their addresses"
               .formatted(list);

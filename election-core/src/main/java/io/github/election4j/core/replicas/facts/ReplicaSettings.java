@@ -5,7 +5,11 @@
 package io.github.election4j.core.replicas.facts;
 
 import io.github.election4j.Member;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.wire.ConfigurationMember;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,12 +33,21 @@ public record ReplicaSettings(
     Optional<OwnPod> pod,
     MachineSettings machine) {
 
+  public static final int MAX_MEMBERS = 100;
+
   /** The kind of list. It selects the {@code ListRules} and the {@code ListWording}. */
   public enum Source {
     DNS_NAME,
     FIXED_LIST,
     SUPPLIER,
     PODS
+  }
+
+  /** Whether a leader can add {@code replica} to {@code members}, none of which has its id. */
+  public boolean hasRoom(List<ConfigurationMember> members, Member replica) {
+    List<ConfigurationMember> all = new ArrayList<>(members);
+    all.add(Configurations.newcomer(replica));
+    return all.size() <= MAX_MEMBERS && machine.messageLimit().fault(all).isEmpty();
   }
 
   public Times times() {

@@ -41,8 +41,6 @@ import java.util.Set;
  */
 public final class MemberChoice {
 
-  public static final int MAX_MEMBERS = 100;
-
   /** With fewer voters, no crash is survived. So a silent voter stays while it is one of these. */
   private static final int MIN_REDUNDANT_VOTERS = 3;
 
@@ -130,7 +128,6 @@ public final class MemberChoice {
     // An id that is taken must leave the configuration before its next process can join.
     facts.applicants().stream()
         .filter(applicant -> !current.names(applicant.id()))
-        .limit(Math.max(0, MAX_MEMBERS - wanted.size()))
         .forEach(wanted::add);
     wanted.sort(Comparator.comparing(ConfigurationMember::id));
     return wanted;

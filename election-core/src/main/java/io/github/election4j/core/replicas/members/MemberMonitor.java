@@ -12,12 +12,14 @@ import io.github.election4j.core.replicas.discovery.Ownership;
 import io.github.election4j.core.replicas.facts.AddressBook;
 import io.github.election4j.core.replicas.facts.Contact;
 import io.github.election4j.core.replicas.facts.Inquiry;
+import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.Times;
 import io.github.election4j.core.replicas.members.MemberFacts.Observed;
 import io.github.election4j.core.replicas.members.MemberFacts.State;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +30,15 @@ import java.util.stream.Collectors;
 /** Finds the {@link MemberFacts} during one leadership. */
 public final class MemberMonitor {
 
+  private final ReplicaSettings settings;
   private final AddressBook book;
   private final ListRules rules;
 
   /** When this leader first saw each member, by its identity. */
   private final Map<Long, Long> knownSinceNanos = new HashMap<>();
 
-  public MemberMonitor(AddressBook book, ListRules rules) {
+  public MemberMonitor(ReplicaSettings settings, AddressBook book, ListRules rules) {
+    this.settings = settings;
     this.book = book;
     this.rules = rules;
   }
@@ -57,7 +61,7 @@ public final class MemberMonitor {
     members.forEach(member -> knownSinceNanos.putIfAbsent(member.identity(), nowNanos));
     return new MemberFacts(
         members.stream().map(member -> observe(member, status, nowNanos)).toList(),
-        applicants(status.configuration(), nowNanos),
+        withRoom(applicants(status.configuration(), nowNanos), status.configuration()),
         rules.mayBePartial(),
         leaving,
         nowNanos);
@@ -138,6 +142,24 @@ public final class MemberMonitor {
             each -> each.inquiryOfReporter(nowNanos).filter(Inquiry::wantsMembership).isPresent())
         .filter(each -> rules.mayAdmit(each) && canJoin(each, current))
         .map(each -> memberAt(each, false))
+        .toList();
+  }
+
+  /**
+   * Returns the applicants that fit beside all present members, because a change adds members
+   * before it removes voters. An applicant with a member's id needs no room, because it joins after
+   * that member has left.
+   */
+  private List<ConfigurationMember> withRoom(
+      List<ConfigurationMember> applicants, Configuration current) {
+    List<ConfigurationMember> all = new ArrayList<>(current.members());
+    for (ConfigurationMember each : applicants) {
+      if (!current.names(each.id()) && settings.hasRoom(all, Configurations.member(each))) {
+        all.add(each);
+      }
+    }
+    return applicants.stream()
+        .filter(each -> current.names(each.id()) || all.contains(each))
         .toList();
   }
 

@@ -38,7 +38,7 @@ import java.util.function.Consumer;
  */
 final class DatagramTransport implements NonBlockingTransport, Router.Receiver {
 
-  /** Large enough for the six members of a plan. */
+  /** The smallest limit. A request that exceeds it fails the run. */
   static final int MAX_BYTES = ByteTransport.MIN_MESSAGE_BYTES;
 
   private static final int FAULT_ONE_IN = 200;

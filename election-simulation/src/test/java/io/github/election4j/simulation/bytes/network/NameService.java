@@ -39,6 +39,11 @@ public final class NameService implements Resolver {
     return "spare-%d:%d".formatted(host, Network.PORT);
   }
 
+  /** A name of the host with {@code labels} further labels of seven characters. */
+  public static String longAliasOf(int host, int labels) {
+    return "orders.".repeat(labels) + aliasesOf(host).get(1);
+  }
+
   public void misleadFor(int host, long nanos) {
     wrongUntil.put(host, run.now() + nanos);
   }

@@ -4,6 +4,8 @@
  */
 package io.github.election4j.simulation.bytes.network;
 
+import io.github.election4j.core.machine.MessageLimit;
+import io.github.election4j.internal.adapter.Calls;
 import io.github.election4j.simulation.bytes.RunContext;
 import io.github.election4j.transport.socket.io.Address;
 import io.github.election4j.transport.socket.io.SimulatedChannel;
@@ -56,6 +58,14 @@ public final class Network implements SimulatedTcp.Conditions {
   /** Lets all processes use a {@link DatagramTransport} instead of the socket transport. */
   public void useDatagrams() {
     usesDatagrams = true;
+  }
+
+  /** The limit that the engine would take from the transport of a group. */
+  public MessageLimit messageLimit(String group) {
+    return usesDatagrams
+        ? new MessageLimit(
+            group, new Calls(group, DatagramTransport.MAX_BYTES, 0).maxMessageBytes())
+        : MessageLimit.NONE;
   }
 
   boolean usesDatagrams() {

@@ -1,0 +1,24 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.adapter;
+
+/**
+ * The part of a running {@code Election} that the Spring starter uses to follow the life of a
+ * server that carries the transport.
+ */
+public interface HostedMember {
+
+  /**
+   * Whether the transport may depend on a server or connection of the application, which is assumed
+   * of every transport but sockets.
+   */
+  boolean isHosted();
+
+  /**
+   * Reports whether requests can arrive. The contact wait counts only from the moment at which they
+   * can (design, section 5 rule 12, Bootstrap).
+   */
+  void setReachable(boolean reachable);
+}

@@ -1,0 +1,102 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Activation;
+import io.github.election4j.Member;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ControlReply;
+import io.github.election4j.wire.ControlRequest;
+import io.github.election4j.wire.MemberRole;
+import io.github.election4j.wire.Message;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.RequestHeader;
+import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.WireCodec;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Design, section 5 rule 17. */
+@DisplayName("The limit that a transport puts on the member list")
+class MessageLimitTest {
+
+  private static int bytesFor(String... ids) {
+    return MessageLimit.NONE.bytesFor(
+        Configurations.bootstrap(MachineDriver.membersOf(ids)).members());
+  }
+
+  private static MachineDriver leaderOfThree(int maxBytes) {
+    MachineSettings settings =
+        MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1)
+            .with(new MessageLimit(MessageLimit.NONE.group(), maxBytes));
+    List<Member> members = MachineDriver.membersOf("a", "b", "c");
+    return new MachineDriver(
+            members, MachineDriver.bootstrapped(members), settings, Optional.empty())
+        .elect("b", "c")
+        .untilConfirmed();
+  }
+
+  private static boolean refuses(MachineDriver leader, String... ids) {
+    Configuration before = leader.configuration();
+    boolean refused =
+        leader.step(new Input.MembersProposed(MachineDriver.membersOf(ids))).stream()
+            .anyMatch(
+                effect ->
+                    effect instanceof Effect.MembersProgress progress
+                        && progress.outcome() == Effect.MembersOutcome.REFUSED);
+    assertEquals(refused, before.equals(leader.configuration()));
+    return refused;
+  }
+
+  @Test
+  @DisplayName(
+      "A leader accepts a list that just fits, and refuses a list that is one byte too large")
+  void boundary() {
+    int bytes = bytesFor("a", "b", "c", "d");
+    assertFalse(refuses(leaderOfThree(bytes), "a", "b", "c", "d"));
+    assertTrue(refuses(leaderOfThree(bytes - 1), "a", "b", "c", "d"));
+  }
+
+  @Test
+  @DisplayName(
+      "A leader refuses to replace a voter if the old and the new voter do not fit together")
+  void replacement() {
+    assertTrue(refuses(leaderOfThree(bytesFor("a", "b", "c")), "a", "b", "d"));
+  }
+
+  @Test
+  @DisplayName("A stored list that is already too large may shrink")
+  void shrinking() {
+    assertFalse(refuses(leaderOfThree(bytesFor("a")), "a", "b"));
+  }
+
+  @Test
+  @DisplayName("No other message with the member list is larger than the measured message")
+  void largestMessage() {
+    String id = "x".repeat(100);
+    Configuration list = Configurations.bootstrap(MachineDriver.membersOf("a", id));
+    RequestHeader header = new RequestHeader(new Sender(id, 1, 1), 1, 1);
+    PeerRequest.Release release = new PeerRequest.Release(id, 1);
+    for (Message message :
+        List.<Message>of(
+            new PeerRequest.PreVoteRequest(header, 2, list),
+            new PeerRequest.VoteRequest(header, list, 1, Optional.of(release)),
+            new PeerRequest.Heartbeat(header, 1, list.id(), Optional.of(list)),
+            new PeerRequest.TimeoutNow(header, release, Optional.of(list.members())),
+            new ControlRequest.UpdateMembersRequest(list.members(), list.id(), 1),
+            new ControlReply.StatusReply(
+                header.sender(), MemberRole.LEADER, 1, Optional.of(id), true, 1, list))) {
+      assertTrue(
+          new WireCodec(MessageLimit.NONE.group()).encode(message).length <= bytesFor("a", id),
+          message::toString);
+    }
+  }
+}
