@@ -5,13 +5,16 @@
 package io.github.election4j.spring;
 
 import io.github.election4j.Election;
+import io.github.election4j.internal.adapter.HostedMember;
 import io.github.election4j.spi.TransportProvider;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -42,6 +45,12 @@ public final class ElectionAutoConfiguration {
 
   private final ElectionEnvironment settings;
 
+  /**
+   * Present if the transport is not the socket transport. Kept here, because a post-processor may
+   * wrap the bean.
+   */
+  private volatile Optional<HostedMember> hosted = Optional.empty();
+
   ElectionAutoConfiguration(ConfigurableEnvironment environment) {
     settings = new ElectionEnvironment(environment);
   }
@@ -53,15 +62,22 @@ public final class ElectionAutoConfiguration {
     if (!settings.isEnabled()) {
       return DisabledMember.create();
     }
-    return settings.isStandalone()
-        ? StandaloneMember.start(settings.taskGrace(), settings.usesPlatformThreads())
-        : settings.start(transports);
+    if (settings.isStandalone()) {
+      return StandaloneMember.start(settings.taskGrace(), settings.usesPlatformThreads());
+    }
+    Election election = settings.start(transports);
+    if (election instanceof HostedMember member && member.isHosted()) {
+      // The member is not eligible yet, so it cannot have campaigned before this call.
+      member.setReachable(false);
+      hosted = Optional.of(member);
+    }
+    return election;
   }
 
-  @Bean
-  ElectionLifecycle electionLifecycle(Election election, ApplicationContext context) {
+  @Bean(ElectionLifecycle.BEAN_NAME)
+  ElectionLifecycle electionLifecycle(Election election, ConfigurableApplicationContext context) {
     ExitOnFailure.watch(election, context);
-    return new ElectionLifecycle(election, context, settings.isEligible());
+    return new ElectionLifecycle(election, hosted, context, settings.isEligible());
   }
 
   @Bean

@@ -5,29 +5,38 @@
 package io.github.election4j.spring;
 
 import io.github.election4j.Election;
+import io.github.election4j.internal.adapter.HostedMember;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.Ordered;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /**
  * Lets a member lead only while its application is ready and its context runs. At a shutdown it
  * closes the member before Spring interrupts a running job or destroys the beans that the job uses.
+ *
+ * <p>A <em>hosted</em> member has a transport that may depend on any server or broker client of the
+ * context. Such a member counts as reachable only after all of them have started, and closes before
+ * any of them stops, because a closing member must still answer requests.
  */
 final class ElectionLifecycle
     implements ApplicationListener<ApplicationEvent>, Ordered, SmartLifecycle {
+
+  static final String BEAN_NAME = "electionLifecycle";
 
   /** This phase stops after the web server, and before the scheduler. */
   static final int PHASE = ExecutorConfigurationSupport.DEFAULT_PHASE + 1;
 
   private final Election election;
-  private final ApplicationContext context;
+  private final Optional<HostedMember> hosted;
+  private final ConfigurableApplicationContext context;
   private final boolean mayLead;
 
   /** Guards the changes of the fields below, and keeps the calls of the member in their order. */
@@ -39,8 +48,13 @@ final class ElectionLifecycle
   /** Never reset, because after a SIGTERM during the start the ready event can still follow. */
   private boolean isClosing;
 
-  ElectionLifecycle(Election election, ApplicationContext context, boolean mayLead) {
+  ElectionLifecycle(
+      Election election,
+      Optional<HostedMember> hosted,
+      ConfigurableApplicationContext context,
+      boolean mayLead) {
     this.election = election;
+    this.hosted = hosted;
     this.context = context;
     this.mayLead = mayLead;
   }
@@ -60,7 +74,24 @@ final class ElectionLifecycle
     } else if (event instanceof ContextClosedEvent closed
         && closed.getApplicationContext().equals(context)) {
       locked(this::onClosing);
+    } else if (event instanceof ContextRefreshedEvent refreshed
+        && refreshed.getApplicationContext().equals(context)) {
+      hosted.ifPresent(this::onServersStarted);
     }
+  }
+
+  /**
+   * The phase alone does not put this bean first at a stop, because gRPC servers and the listeners
+   * of brokers have the highest phase too. Within a phase, Spring stops a bean after its
+   * dependents.
+   */
+  private void onServersStarted(HostedMember member) {
+    for (String name : context.getBeanNamesForType(SmartLifecycle.class, false, false)) {
+      if (!name.equals(BEAN_NAME)) {
+        context.getBeanFactory().registerDependentBean(name, BEAN_NAME);
+      }
+    }
+    member.setReachable(true);
   }
 
   private void onReady() {
@@ -79,7 +110,7 @@ final class ElectionLifecycle
 
   @Override
   public int getPhase() {
-    return PHASE;
+    return hosted.isPresent() ? DEFAULT_PHASE : PHASE;
   }
 
   /** Only ends a pause, because the member was started with its bean. */
@@ -87,6 +118,7 @@ final class ElectionLifecycle
   public void start() {
     locked(
         () -> {
+          hosted.ifPresent(member -> member.setReachable(true));
           pause.filter(ended -> !isClosing).ifPresent(Pause::end);
           pause = Optional.empty();
         });
@@ -101,6 +133,7 @@ final class ElectionLifecycle
             election.close();
           } else if (pause.isEmpty()) {
             pause = Optional.of(Pause.begin(election));
+            hosted.ifPresent(member -> member.setReachable(false));
           }
         });
   }

@@ -1,0 +1,103 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.github.election4j.Election;
+import io.github.election4j.spi.ByteTransport;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+
+/** The example for Spring MVC tests the same order in Tomcat. */
+@DisplayName("A member whose transport depends on a server of the Spring context")
+class HostedMemberTest {
+
+  /**
+   * Has the highest phase, as a gRPC server has, and starts later than a contact wait would end.
+   */
+  static class Server implements ByteTransport, SmartLifecycle {
+    private final ObjectProvider<Election> election;
+    private final List<String> steps = new CopyOnWriteArrayList<>();
+
+    Server(ObjectProvider<Election> election) {
+      this.election = election;
+    }
+
+    @Override
+    public String name() {
+      return "hosted";
+    }
+
+    @Override
+    public byte[] call(String address, byte[] request, Duration timeout) {
+      return null;
+    }
+
+    @Override
+    public AutoCloseable serve(String address, Handler handler) {
+      return () -> {};
+    }
+
+    @Override
+    public void start() {
+      Election member = election.getObject();
+      member.eligible(true);
+      assertThrows(TimeoutException.class, () -> member.awaitLeader(Duration.ofMillis(1_500)));
+      steps.add("started");
+    }
+
+    @Override
+    public void stop() {
+      steps.add("stopped with the member " + election.getObject().status().role());
+    }
+
+    @Override
+    public boolean isRunning() {
+      return steps.size() == 1;
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "The contact wait does not end before the server has started, and the member closes before"
+          + " the server stops")
+  void order(@TempDir Path folder) {
+    List<String> arguments = new ArrayList<>(JobApplication.SOLE_VOTER);
+    arguments.addAll(
+        List.of("--election.members=a=here:1", "--election.id=a", "--election.state=" + folder));
+    Server server;
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Server.class).run(arguments.toArray(String[]::new))) {
+      server = application.getBean(Server.class);
+      Await.until("the member leads", application.getBean(Election.class)::isLeader);
+    }
+
+    assertEquals(List.of("started", "stopped with the member CLOSED"), server.steps);
+  }
+
+  @Test
+  @DisplayName("A member with sockets closes in a phase after the web server")
+  void sockets() {
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Object.class).run("--election.replicas=" + FreePorts.nextAddress())) {
+      assertEquals(
+          ElectionLifecycle.PHASE, application.getBean(ElectionLifecycle.class).getPhase());
+    }
+  }
+}
