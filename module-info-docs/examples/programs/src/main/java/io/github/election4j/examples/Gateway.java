@@ -37,7 +37,10 @@ final class Gateway implements HttpHandler, AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final HttpClient client =
-      HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
+      HttpClient.newBuilder()
+          .proxy(HttpClient.Builder.NO_PROXY)
+          .connectTimeout(Duration.ofSeconds(2))
+          .build();
   private final String group;
   private final List<Member> members;
   private final Map<String, URI> services;

@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.github.election4j.spi.ByteTransport;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,17 +22,26 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Adds one route to a server of the application. A request is a POST to {@code HOST:PORT/election},
- * and the response contains the reply.
+ * Adds one route to a server of the application. A request is a POST to {@code
+ * HOST:PORT/election/}, and the response contains the reply.
  */
 public final class HttpTransport implements ByteTransport {
 
-  private static final String ROUTE = "/election";
+  /** The server matches prefixes, so without the last slash this route would capture /elections. */
+  private static final String ROUTE = "/election/";
 
+  private static final String SCHEME_VARIABLE = "HTTP_TRANSPORT_SCHEME";
+
+  /** Bypasses the JVM's proxy, which is meant for requests that leave the private network. */
   private final HttpClient client =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+      HttpClient.newBuilder()
+          .version(HttpClient.Version.HTTP_1_1)
+          .proxy(HttpClient.Builder.NO_PROXY)
+          .build();
+
   private final Optional<HttpServer> shared;
   private final Secret secret;
+  private final String scheme;
 
   /**
    * Uses the application's server, which must give each request its own thread. With an {@link
@@ -43,12 +53,17 @@ public final class HttpTransport implements ByteTransport {
   public HttpTransport(HttpServer server, String secret) {
     this.shared = Optional.of(server);
     this.secret = new Secret(secret);
+    this.scheme = server instanceof HttpsServer ? "https" : "http";
   }
 
-  /** For {@code ServiceLoader} and the command. Starts a server if it needs one. */
+  /**
+   * For {@code ServiceLoader} and the command. Starts a plain server if it needs one. To call
+   * members over HTTPS, set the variable {@code HTTP_TRANSPORT_SCHEME} to {@code https}.
+   */
   public HttpTransport() {
     this.shared = Optional.empty();
-    this.secret = Secret.fromEnvironment();
+    this.secret = new Secret(System.getenv().getOrDefault(Secret.VARIABLE, "").strip());
+    this.scheme = System.getenv().getOrDefault(SCHEME_VARIABLE, "http").strip();
   }
 
   @Override
@@ -57,10 +72,20 @@ public final class HttpTransport implements ByteTransport {
   }
 
   @Override
+  public Optional<String> addressFault(String address) {
+    return urlOf(address).getHost() == null
+        ? Optional.of("expected HOST:PORT, and no underscore in HOST, which HttpClient refuses")
+        : Optional.empty();
+  }
+
+  private URI urlOf(String address) {
+    return URI.create(scheme + "://" + address + ROUTE);
+  }
+
+  @Override
   public byte[] call(String address, byte[] request, Duration timeout) throws Exception {
-    String scheme = shared.orElse(null) instanceof HttpsServer ? "https://" : "http://";
-    HttpRequest.Builder post = HttpRequest.newBuilder(URI.create(scheme + address + ROUTE));
-    secret.addTo(post.timeout(timeout).POST(BodyPublishers.ofByteArray(request)));
+    HttpRequest.Builder post = HttpRequest.newBuilder(urlOf(address)).timeout(timeout);
+    post.header(Secret.HEADER, secret.sign(request)).POST(BodyPublishers.ofByteArray(request));
     HttpResponse<InputStream> response = client.send(post.build(), BodyHandlers.ofInputStream());
     try (InputStream body = response.body()) {
       if (response.statusCode() != 200) {
@@ -72,11 +97,19 @@ public final class HttpTransport implements ByteTransport {
 
   @Override
   public AutoCloseable serve(String address, Handler handler) throws IOException {
+    URI url = urlOf(address);
     if (shared.isPresent()) {
+      // Copies on one machine take the first listed address that they can serve.
+      // Behind a proxy that changes the port, remove this check and set replicaAddress.
+      if (url.getPort() != shared.get().getAddress().getPort()) {
+        throw new BindException("the server listens at " + shared.get().getAddress());
+      }
       shared.get().createContext(ROUTE, exchange -> answer(exchange, handler));
       return () -> shared.get().removeContext(ROUTE);
     }
-    URI url = URI.create("http://" + address);
+    if (!scheme.equals("http")) {
+      throw new IOException(SCHEME_VARIABLE + " is not http; pass an HttpsServer to serve HTTPS");
+    }
     HttpServer own = HttpServer.create(new InetSocketAddress(url.getHost(), url.getPort()), 256);
     own.createContext(ROUTE, exchange -> answer(exchange, handler));
     own.setExecutor(Thread::startVirtualThread);
@@ -86,13 +119,16 @@ public final class HttpTransport implements ByteTransport {
 
   private void answer(HttpExchange exchange, Handler handler) throws IOException {
     try (exchange) {
-      Optional<Caller> caller = secret.authenticate(exchange);
-      if (caller.isEmpty()) {
+      byte[] request = exchange.getRequestBody().readNBytes(maxMessageBytes() + 1);
+      String signature = exchange.getRequestHeaders().getFirst(Secret.HEADER);
+      if (!secret.hasSigned(request, Optional.ofNullable(signature))) {
         exchange.sendResponseHeaders(403, -1);
         return;
       }
-      byte[] request = exchange.getRequestBody().readNBytes(maxMessageBytes() + 1);
-      byte[] reply = handler.handle(request, caller.get());
+      InetSocketAddress from = exchange.getRemoteAddress();
+      Caller caller = Caller.at(from.toString()).asMember().asOperator();
+      boolean local = from.getAddress().isLoopbackAddress();
+      byte[] reply = handler.handle(request, local ? caller.onThisMachine() : caller);
       exchange.sendResponseHeaders(200, reply.length);
       exchange.getResponseBody().write(reply);
     }

@@ -4,26 +4,30 @@
  */
 package io.github.election4j.examples.http;
 
-import static java.util.Objects.requireNonNullElse;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpExchange;
-import io.github.election4j.spi.ByteTransport.Caller;
-import java.net.InetSocketAddress;
-import java.net.http.HttpRequest;
-import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.Optional;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The credential that the members and their operators share. The server may be public, and without
- * a credential anyone could pose as a member. Over plain HTTP, the network can read it.
+ * a credential anyone could pose as a member.
+ *
+ * <p>A request carries a signature and never the secret, so a wrong scheme or address cannot reveal
+ * the secret. Over plain HTTP, the network can still replay requests and forge replies.
  */
 final class Secret {
 
-  private static final String VARIABLE = "HTTP_TRANSPORT_SECRET";
+  static final String HEADER = "Election-Signature";
+  static final String VARIABLE = "HTTP_TRANSPORT_SECRET";
+
   private static final int MIN_LENGTH = 16;
 
-  private final String header;
+  private final SecretKeySpec key;
 
   Secret(String text) {
     if (!text.matches("\\p{Graph}{" + MIN_LENGTH + ",}")) {
@@ -31,26 +35,24 @@ final class Secret {
           "the secret (%s) must have at least %d ASCII characters, and no blanks"
               .formatted(VARIABLE, MIN_LENGTH));
     }
-    header = "Bearer " + text;
+    key = new SecretKeySpec(text.getBytes(UTF_8), "HmacSHA256");
   }
 
-  static Secret fromEnvironment() {
-    return new Secret(System.getenv().getOrDefault(VARIABLE, "").strip());
-  }
-
-  void addTo(HttpRequest.Builder request) {
-    request.header("Authorization", header);
-  }
-
-  /** Empty if the request lacks the secret. The time of the comparison reveals nothing. */
-  Optional<Caller> authenticate(HttpExchange exchange) {
-    String given = requireNonNullElse(exchange.getRequestHeaders().getFirst("Authorization"), "");
-    if (!MessageDigest.isEqual(
-        given.getBytes(StandardCharsets.UTF_8), header.getBytes(StandardCharsets.UTF_8))) {
-      return Optional.empty();
+  String sign(byte[] request) {
+    try {
+      Mac mac = Mac.getInstance(key.getAlgorithm());
+      mac.init(key);
+      return HexFormat.of().formatHex(mac.doFinal(request));
+    } catch (GeneralSecurityException missing) {
+      throw new IllegalStateException("every JDK must provide " + key.getAlgorithm(), missing);
     }
-    InetSocketAddress from = exchange.getRemoteAddress();
-    Caller caller = Caller.at(from.toString()).asMember().asOperator();
-    return Optional.of(from.getAddress().isLoopbackAddress() ? caller.onThisMachine() : caller);
+  }
+
+  /**
+   * Compares in constant time, so that the time of a refusal does not reveal the right signature.
+   */
+  boolean hasSigned(byte[] request, Optional<String> signature) {
+    return MessageDigest.isEqual(
+        sign(request).getBytes(UTF_8), signature.orElse("").getBytes(UTF_8));
   }
 }

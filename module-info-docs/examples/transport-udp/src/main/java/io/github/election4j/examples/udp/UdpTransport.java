@@ -8,11 +8,12 @@ import io.github.election4j.spi.ByteTransport;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * One datagram is one message, and an address is {@code HOST:PORT}. The senders are unproved, so
@@ -36,6 +37,11 @@ public final class UdpTransport implements ByteTransport {
   @Override
   public int maxMessageBytes() {
     return MAX_BYTES;
+  }
+
+  @Override
+  public Optional<String> addressFault(String address) {
+    return address.matches(".+:\\d{1,5}") ? Optional.empty() : Optional.of("expected HOST:PORT");
   }
 
   /** Each call has its own socket. The library tolerates duplicates, so a request can be resent. */
@@ -103,8 +109,10 @@ public final class UdpTransport implements ByteTransport {
     return Arrays.copyOf(datagram.getData(), datagram.getLength());
   }
 
-  private static InetSocketAddress resolve(String address) {
-    URI place = URI.create("udp://" + address);
-    return new InetSocketAddress(place.getHost(), place.getPort());
+  /** Does not use {@code URI}, which refuses the underscores that Docker allows in a host name. */
+  private static InetSocketAddress resolve(String address) throws IOException {
+    int colon = address.lastIndexOf(':');
+    InetAddress host = InetAddress.getByName(address.substring(0, colon));
+    return new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1)));
   }
 }

@@ -1,0 +1,184 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package com.example.web;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("Three replicas of a service whose transport is a route of its own web server")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
+@Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class MvcTransportTest {
+
+  private final List<Integer> ports = List.of(FreePorts.next(), FreePorts.next(), FreePorts.next());
+  private final Map<Integer, Process> running = new HashMap<>();
+
+  @TempDir private Path folder;
+
+  @AfterEach
+  void killAll() throws InterruptedException {
+    for (Process process : running.values()) {
+      process.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "The replicas have a leader after a first start, a crash, a rolling restart and a scale-down"
+          + " to one, and a run finishes although all replicas stop")
+  void lifeOfDeployment() throws Exception {
+    startMissing();
+    assertEquals(403, statusOfPost(MvcTransport.ROUTE));
+    assertEquals(401, statusOfPost("/elections/2026"));
+
+    running.remove(awaitLeader()).destroyForcibly().waitFor();
+    awaitLeader();
+    startMissing();
+
+    for (int port : ports) {
+      stop(List.of(port));
+      startMissing();
+    }
+
+    while (running.size() > 1) {
+      stop(List.of(awaitLeader()));
+    }
+    awaitStates(List.of("leads 1"));
+
+    startMissing();
+    Files.createFile(folder.resolve("hold"));
+    Await.until("a run has begun", () -> log().contains("> began"), this::log);
+    stop(ports);
+    assertTrue(log().contains("> ended, valid true"), this::log);
+    assertFalse(log().contains("no request has arrived"), this::log);
+  }
+
+  private void startMissing() throws IOException {
+    for (int port : ports) {
+      if (!running.containsKey(port)) {
+        running.put(port, start(port));
+      }
+    }
+    // A process answers only after its start, which may exceed the timeout of Await.
+    ports.forEach(this::stateOf);
+    awaitStates(List.of("follows 3", "follows 3", "leads 3"));
+  }
+
+  /**
+   * The lease is long, because JVMs start beside the leader. Nothing listens at the proxy's port.
+   */
+  private Process start(int port) throws IOException {
+    ProcessBuilder java =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-Dhttp.proxyHost=127.0.0.1",
+            "-Dhttp.proxyPort=" + FreePorts.next(),
+            "-Dhttp.nonProxyHosts=",
+            "-cp",
+            System.getProperty("java.class.path"),
+            WebService.class.getName(),
+            "--server.address=127.0.0.1",
+            "--server.port=" + port,
+            "--server.servlet.context-path=/shop",
+            "--election.replicas=127.0.0.1:%d,127.0.0.1:%d,127.0.0.1:%d"
+                .formatted(ports.get(0), ports.get(1), ports.get(2)),
+            "--election.lease=4s",
+            "--election.election-timeout=4s..5s",
+            "--election.heartbeat=250ms",
+            "--election.task-grace=1m");
+    java.environment().put(Secret.VARIABLE, "only-for-this-test");
+    java.redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()));
+    return java.directory(folder.toFile()).start();
+  }
+
+  private void stop(List<Integer> stopping) throws InterruptedException {
+    stopping.forEach(port -> running.get(port).toHandle().destroy());
+    for (int port : stopping) {
+      running.get(port).waitFor();
+      running.remove(port);
+    }
+  }
+
+  private int awaitLeader() {
+    List<Integer> leaders = new ArrayList<>();
+    Await.until(
+        "a replica leads",
+        () ->
+            leaders.addAll(
+                running.keySet().stream()
+                    .filter(port -> stateOf(port).startsWith("leads"))
+                    .toList()),
+        this::log);
+    return leaders.getFirst();
+  }
+
+  private void awaitStates(List<String> states) {
+    Await.until(
+        "the states are " + states,
+        () -> running.keySet().stream().map(this::stateOf).sorted().toList().equals(states),
+        this::log);
+  }
+
+  private String stateOf(int port) {
+    Process process = running.get(port);
+    try {
+      process.getOutputStream().write('?');
+      process.getOutputStream().flush();
+    } catch (IOException ended) {
+      throw new AssertionError(log(), ended);
+    }
+    return process
+        .errorReader()
+        .lines()
+        .filter(line -> line.matches("(leads|follows|waits).*"))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(log()));
+  }
+
+  private int statusOfPost(String path) throws IOException, InterruptedException {
+    URI url = URI.create("http://127.0.0.1:" + ports.getFirst() + "/shop" + path);
+    try (HttpClient client = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
+      return client
+          .send(
+              HttpRequest.newBuilder(url).POST(BodyPublishers.noBody()).build(),
+              BodyHandlers.discarding())
+          .statusCode();
+    }
+  }
+
+  private String log() {
+    try {
+      return Files.readString(folder.resolve("log"));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+}
