@@ -4,24 +4,12 @@
  */
 package io.github.election4j.core.machine;
 
-import static java.util.Comparator.comparing;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.github.election4j.spi.EnvelopeTransport;
-import io.github.election4j.spi.Transport;
-import io.github.election4j.wire.Configuration;
-import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
-import io.github.election4j.wire.PeerReply;
-import io.github.election4j.wire.ReplyHeader;
-import io.github.election4j.wire.ReplyHeader.Hints;
-import io.github.election4j.wire.ReplyHeader.LeaderHint;
-import io.github.election4j.wire.Sender;
-import io.github.election4j.wire.Verdict;
-import io.github.election4j.wire.WireCodec;
 import io.github.election4j.wire.WireLimits;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The size of the largest message that a group's transport carries, which limits the member list
@@ -36,15 +24,15 @@ public record MessageLimit(String group, int maxBytes) {
   /** The limit of the protocol itself, which every valid member list fits. */
   public static final MessageLimit NONE = new MessageLimit("any", WireLimits.MAX_MESSAGE_BYTES);
 
-  public static MessageLimit of(String group, Transport transport) {
-    return transport instanceof EnvelopeTransport limited
-        ? new MessageLimit(group, limited.maxMessageBytes())
-        : NONE;
-  }
+  /** The size of the largest message without its texts and members. */
+  private static final int FIXED_BYTES = 110;
+
+  /** The size of a member without its id and address. */
+  private static final int MEMBER_BYTES = 17;
 
   /** Returns why the transport cannot carry {@code members}, or empty if it can. */
   public Optional<String> fault(List<ConfigurationMember> members) {
-    if (maxBytes >= WireLimits.MAX_MESSAGE_BYTES || bytesFor(members) <= maxBytes) {
+    if (bytesFor(members) <= maxBytes) {
       return Optional.empty();
     }
     return Optional.of(
@@ -57,12 +45,12 @@ public record MessageLimit(String group, int maxBytes) {
    * all hints, in which the longest id is both the sender and the leader.
    */
   int bytesFor(List<ConfigurationMember> members) {
-    Stream<String> ids = members.stream().map(ConfigurationMember::id);
-    String id = ids.max(comparing(String::length)).orElse("a");
-    Configuration list = Configuration.NONE.withMembers(ConfigurationId.FIRST, members);
-    Hints hints = new Hints(Optional.of(new LeaderHint(0, id)), Optional.of(list), Optional.of(1L));
-    ReplyHeader header =
-        new ReplyHeader(new Sender(id, 1, 0), 0, 0, Verdict.STALE_INCARNATION, hints);
-    return new WireCodec(group).encode(new PeerReply.HeartbeatReply(header, list.id())).length;
+    int longestId = 0;
+    int bytes = FIXED_BYTES + group.length();
+    for (ConfigurationMember member : members) {
+      longestId = Math.max(longestId, member.id().length());
+      bytes += MEMBER_BYTES + member.id().length() + member.address().getBytes(UTF_8).length;
+    }
+    return bytes + 2 * longestId;
   }
 }

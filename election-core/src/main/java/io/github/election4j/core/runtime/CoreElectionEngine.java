@@ -27,6 +27,7 @@ import io.github.election4j.internal.settings.ReplicaListRules;
 import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.ElectionPlan.Storage;
+import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.RecoveryPlan;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.spi.StartOptions;
@@ -93,9 +94,10 @@ public final class CoreElectionEngine implements ElectionEngine {
               "it cannot listen on its address",
               () -> plan.seams().transport().open(context));
       opened.push(transport::close);
-      MachineSettings settings =
-          GroupDriver.machineSettings(plan.settings(), options)
-              .with(MessageLimit.of(group, transport));
+      MachineSettings settings = GroupDriver.machineSettings(plan.settings(), options);
+      if (transport instanceof EnvelopeTransport limited) {
+        settings = settings.with(new MessageLimit(group, limited.maxMessageBytes()));
+      }
       Configuration founders = Configurations.bootstrap(plan.founders());
       ElectionMachine machine =
           new ElectionMachine(identity, settings, loaded, founders, platform.newRandom());

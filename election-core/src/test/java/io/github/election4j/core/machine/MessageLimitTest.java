@@ -15,9 +15,14 @@ import io.github.election4j.wire.ControlReply;
 import io.github.election4j.wire.ControlRequest;
 import io.github.election4j.wire.MemberRole;
 import io.github.election4j.wire.Message;
+import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.ReplyHeader;
+import io.github.election4j.wire.ReplyHeader.Hints;
+import io.github.election4j.wire.ReplyHeader.LeaderHint;
 import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.WireCodec;
 import java.util.List;
 import java.util.Optional;
@@ -79,24 +84,29 @@ class MessageLimitTest {
   }
 
   @Test
-  @DisplayName("No other message with the member list is larger than the measured message")
+  @DisplayName("The computed size is that of the largest encoded message with the member list")
   void largestMessage() {
     String id = "x".repeat(100);
     Configuration list = Configurations.bootstrap(MachineDriver.membersOf("a", id));
     RequestHeader header = new RequestHeader(new Sender(id, 1, 1), 1, 1);
     PeerRequest.Release release = new PeerRequest.Release(id, 1);
-    for (Message message :
-        List.<Message>of(
+    Hints hints = new Hints(Optional.of(new LeaderHint(1, id)), Optional.of(list), Optional.of(1L));
+    ReplyHeader refusal = new ReplyHeader(header.sender(), 1, 1, Verdict.STALE_INCARNATION, hints);
+    List<Message> messages =
+        List.of(
+            new PeerReply.HeartbeatReply(refusal, list.id()),
+            new PeerReply.VoteReply(refusal, 1),
             new PeerRequest.PreVoteRequest(header, 2, list),
             new PeerRequest.VoteRequest(header, list, 1, Optional.of(release)),
             new PeerRequest.Heartbeat(header, 1, list.id(), Optional.of(list)),
             new PeerRequest.TimeoutNow(header, release, Optional.of(list.members())),
             new ControlRequest.UpdateMembersRequest(list.members(), list.id(), 1),
             new ControlReply.StatusReply(
-                header.sender(), MemberRole.LEADER, 1, Optional.of(id), true, 1, list))) {
-      assertTrue(
-          new WireCodec(MessageLimit.NONE.group()).encode(message).length <= bytesFor("a", id),
-          message::toString);
-    }
+                header.sender(), MemberRole.LEADER, 1, Optional.of(id), true, 1, list));
+    WireCodec codec = new WireCodec(MessageLimit.NONE.group());
+
+    assertEquals(
+        messages.stream().mapToInt(each -> codec.encode(each).length).max().orElseThrow(),
+        bytesFor("a", id));
   }
 }
