@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * The replicated state of one job. Only a leader writes records, and each write has a higher {@link
  * Version} than the previous write. Merging two records keeps the one with the higher version, so
- * merging is idempotent and order-independent.
+ * merging is idempotent and order-independent. {@link ScheduleText} defines the {@code schedule}.
  */
 public record JobRecord(
     String name,
@@ -26,7 +26,6 @@ public record JobRecord(
     implements JobStatus {
 
   public static final int MAX_NAME_LENGTH = 256;
-  static final int MAX_SCHEDULE_LENGTH = 96;
 
   /**
    * The name of a special record that does not belong to any job. A new leader that is <em>in
@@ -36,15 +35,6 @@ public record JobRecord(
    * closed}, so no version of the library lists it as a job.
    */
   public static final String DOUBT = "\0doubt";
-
-  /**
-   * Every version of the library uses this string and {@link #AT_LEAST_ONCE} in the {@code
-   * schedule} description. A member that has not scheduled the job looks for the two strings to
-   * determine the kind of job.
-   */
-  private static final String FIXED_DELAY = "with a delay of ";
-
-  private static final String AT_LEAST_ONCE = ", at least once within ";
 
   /**
    * The term of the leader that wrote a record, and the sequence number of that write in the
@@ -86,10 +76,6 @@ public record JobRecord(
       implements JobStatus.Run {}
 
   public record Success(Instant end, Duration duration) {}
-
-  public JobRecord {
-    schedule = schedule.substring(0, Math.min(schedule.length(), MAX_SCHEDULE_LENGTH));
-  }
 
   /** Returns the record of a job that has not run yet, and is due at {@code next}. */
   public static JobRecord of(
@@ -142,13 +128,9 @@ public record JobRecord(
         && !lastOutcome.equals(Optional.of(Outcome.UNKNOWN));
   }
 
-  /**
-   * Returns whether the job's schedule uses {@code atLeastOnceWithin}. Also returns true if {@code
-   * schedule} may have been truncated, because the missing part may mention {@code
-   * atLeastOnceWithin}.
-   */
+  /** Returns whether the job's schedule uses {@code atLeastOnceWithin}. */
   public boolean mayRepeat() {
-    return schedule.contains(AT_LEAST_ONCE) || schedule.length() == MAX_SCHEDULE_LENGTH;
+    return ScheduleText.mayRepeat(schedule);
   }
 
   /**
@@ -164,11 +146,11 @@ public record JobRecord(
    * The initial delay and {@code atLeastOnceWithin} are ignored.
    */
   public boolean hasTicksOf(String description) {
-    return schedule.startsWith(description.replaceFirst(", (after|at least once within) P.*", ""));
+    return ScheduleText.haveSameTicks(schedule, description);
   }
 
   public boolean hasFixedDelay() {
-    return schedule.startsWith(FIXED_DELAY);
+    return ScheduleText.hasFixedDelay(schedule);
   }
 
   @Override

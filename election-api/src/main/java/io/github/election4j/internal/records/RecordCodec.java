@@ -231,7 +231,7 @@ public final class RecordCodec {
     String name = in.readUTF();
     String schedule = in.readUTF();
     require(!name.isBlank() && name.length() <= JobRecord.MAX_NAME_LENGTH, "an invalid job name");
-    require(schedule.length() <= JobRecord.MAX_SCHEDULE_LENGTH, "too long a schedule");
+    require(schedule.length() <= ScheduleText.MAX_LENGTH, "too long a schedule");
     return new JobRecord(
         name,
         schedule,

@@ -9,6 +9,7 @@ import io.github.election4j.Schedule;
 import io.github.election4j.internal.records.JobRecord;
 import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordStore;
+import io.github.election4j.internal.records.ScheduleText;
 import io.github.election4j.wire.PlainText;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class JobNames {
       String start = name.substring(0, Math.min(name.length(), JobRecord.MAX_NAME_LENGTH));
       throw refusal(start, "expected a name of 1 to 256 characters that is not blank");
     }
-    int recordBytes = RecordCodec.maxSizeOf(name, schedule.toString());
+    int recordBytes = RecordCodec.maxSizeOf(name, ScheduleText.of(schedule));
     if (recordBytes > maxRecordBytes) {
       throw refusal(
           name,

@@ -6,6 +6,7 @@ package io.github.election4j.internal.schedule;
 
 import io.github.election4j.Schedule;
 import io.github.election4j.internal.records.JobRecord;
+import io.github.election4j.internal.records.ScheduleText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -75,7 +76,7 @@ public final class JobState {
     this.name = name;
     this.schedule = schedule;
     this.addedNanos = addedNanos;
-    description = schedule.toString();
+    description = ScheduleText.of(schedule);
     ticks = new Ticks(schedule);
   }
 

@@ -137,7 +137,7 @@ class RecordStoreTest {
     for (int job = 0; job < 10_000; job++) {
       String name = "€".repeat(JobRecord.MAX_NAME_LENGTH - 5) + job;
       JobRecord full = TestRecords.full(name, 1, 0);
-      store.write(full.with("€".repeat(500), full.plan()), 1);
+      store.write(full.with("€".repeat(ScheduleText.MAX_LENGTH), full.plan()), 1);
     }
     List<JobRecord> received = new ArrayList<>();
 
