@@ -103,10 +103,6 @@ final class JobMeters {
         .register(registry);
   }
 
-  private static boolean isCutShort(ScheduledRun run, boolean hasThrown) {
-    return !run.isValid() || (run instanceof JobRun own && own.isLeftOpen(hasThrown));
-  }
-
   private static boolean isUnfinished(JobStatus job) {
     return job.running().isEmpty()
         && job.lastOutcome()
@@ -152,14 +148,14 @@ final class JobMeters {
       Timer outcome = failures;
       try {
         job.run(run);
-        if (!isCutShort(run, false)) {
+        if (!JobRun.isInterrupted(run, Optional.empty())) {
           outcome = successes;
           lastSuccessMillis = registry.config().clock().wallTime();
         } else {
           outcome = cutShort;
         }
       } catch (Exception thrown) {
-        outcome = isCutShort(run, true) ? cutShort : failures;
+        outcome = JobRun.isInterrupted(run, Optional.of(thrown)) ? cutShort : failures;
         throw thrown;
       } finally {
         sample.stop(outcome);

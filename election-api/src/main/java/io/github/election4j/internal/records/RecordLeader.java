@@ -10,7 +10,6 @@ import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -103,8 +102,8 @@ public final class RecordLeader {
 
   /**
    * Whether the peers have sent every claim that this leader lacked. The read still continues,
-   * because their remaining records may contain the ends of runs. But if they leave the cluster
-   * first, this leader is not in doubt.
+   * because the peers' remaining records may contain the ends of runs. But if the peers leave the
+   * cluster first, this leader is not in doubt.
    */
   private boolean hasAllClaims;
 
@@ -206,7 +205,7 @@ public final class RecordLeader {
       return;
     }
     hasAllClaims |= isCertainWith(peer -> true);
-    if (isCertainWith(peer -> peer.isRead)
+    if (isCertainWith(peer -> peer.hasSentAll)
         || (isMajority(voters(peer -> !peer.isUnread()), true) && !awaitsAnswer())) {
       // If this process has followed a leader, the cluster is not new. The earlier leader may since
       // have been removed from the configuration, and is therefore treated as a member that has not
@@ -429,7 +428,7 @@ public final class RecordLeader {
     private Memory memory = Memory.NONE;
 
     /** Whether the peer has sent all of its records. */
-    private boolean isRead;
+    private boolean hasSentAll;
 
     /** The position in this leader's store up to which the peer has confirmed the records. */
     private long held;
@@ -445,7 +444,7 @@ public final class RecordLeader {
     }
 
     boolean isUnread() {
-      return !isRead && !isLegacy();
+      return !hasSentAll && !isLegacy();
     }
 
     boolean isFlushed() {
@@ -487,7 +486,7 @@ public final class RecordLeader {
     }
 
     private RecordMessage nextRead() {
-      return new RecordMessage(Kind.READ, term, read, read, store.memory(), List.of());
+      return RecordMessage.of(Kind.READ, term, read).with(Kind.READ, store.memory());
     }
 
     private RecordMessage nextAppend() {
@@ -532,7 +531,7 @@ public final class RecordLeader {
         reply.records().forEach(store::merge);
         read = reply.through();
         memory = reply.memory();
-        isRead = reply.kind() == Kind.LAST_RECORDS;
+        hasSentAll = reply.kind() == Kind.LAST_RECORDS;
       }
     }
 

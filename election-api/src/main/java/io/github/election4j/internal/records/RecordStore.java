@@ -56,6 +56,13 @@ public final class RecordStore {
   private final int maxBatchBytes;
   private final Map<String, Entry> byName = new ConcurrentHashMap<>();
   private final NavigableMap<Long, JobRecord> byPosition = new TreeMap<>();
+
+  /**
+   * The position of the latest record of each term, without the terms that a record of a higher
+   * term has followed. So the positions decrease as the terms increase.
+   */
+  private final NavigableMap<Long, Long> lastPositionByTerm = new TreeMap<>();
+
   private Consumer<JobRecord> onChanged = record -> {};
   private long position;
   private long bytes;
@@ -143,6 +150,8 @@ public final class RecordStore {
         bytes -= heapBytes(replaced.record());
       }
       byPosition.put(position, record);
+      lastPositionByTerm.headMap(record.version().term()).clear();
+      lastPositionByTerm.put(record.version().term(), position);
       bytes += heapBytes(record);
       onChanged.accept(record);
       if (bytes > MAX_BYTES) {
@@ -188,11 +197,12 @@ public final class RecordStore {
   }
 
   /**
-   * Returns whether a record after the position {@code after} is from a term above {@code term}.
+   * Returns whether a record after the position {@code after}, even a record that has expired
+   * since, is from a term above {@code term}.
    */
   boolean hasLaterTerm(long after, long term) {
-    return byPosition.descendingMap().headMap(after).values().stream()
-        .anyMatch(record -> record.version().term() > term);
+    Map.Entry<Long, Long> later = lastPositionByTerm.higherEntry(term);
+    return later != null && later.getValue() > after;
   }
 
   /**

@@ -157,7 +157,7 @@ public final class Replication {
       return some.with(Kind.LAST_RECORDS, store.memory());
     }
     // Safety: a reply with a Memory can make the leader certain, so the leader must not need any of
-    // the remaining records. It already has every claim up to its completeTerm.
+    // the remaining records. The leader has every claim up to the request's completeTerm.
     return store.hasLaterTerm(some.through(), request.memory().completeTerm())
         ? some
         : some.with(Kind.SOME_RECORDS, store.memory());

@@ -11,6 +11,10 @@ import java.util.function.Supplier;
 /** One run of a scheduled job in this process. Instances are compared by identity. */
 public final class StartedRun {
 
+  static final String NEXT_RUN_FOLLOWS = "The job runs again when a leadership begins";
+  static final String NOT_REPEATED =
+      "The run is not repeated; to have such runs repeated, give the job atLeastOnceWithin";
+
   /** The reason why a run started. */
   public enum Cause {
     TICK,
@@ -83,11 +87,11 @@ public final class StartedRun {
    */
   public String describeRepetition() {
     if (cause == Cause.DELAY) {
-      return TickPlanner.NEXT_RUN_FOLLOWS;
+      return NEXT_RUN_FOLLOWS;
     }
     return mayRepeat()
         ? "The next leader repeats the run, if that is still within the time of atLeastOnceWithin"
-        : TickPlanner.NOT_REPEATED;
+        : NOT_REPEATED;
   }
 
   public Cause cause() {

@@ -22,9 +22,6 @@ import java.util.Optional;
  * (design, section 10 rules 5 and 6).
  */
 final class TickPlanner {
-  static final String NEXT_RUN_FOLLOWS = "The job runs again when a leadership begins";
-  static final String NOT_REPEATED =
-      "The run is not repeated; to have such runs repeated, give the job atLeastOnceWithin";
 
   /**
    * The number of crashes after which a tick is no longer repeated. The job itself may be causing
@@ -284,13 +281,13 @@ final class TickPlanner {
   static String describeRepetition(JobRecord record, Optional<JobState> job, Now now) {
     Optional<Duration> window = job.flatMap(own -> own.schedule.repeatWindow());
     if (record.hasFixedDelay()) {
-      return NEXT_RUN_FOLLOWS;
+      return StartedRun.NEXT_RUN_FOLLOWS;
     } else if (!record.plan().open().equals(record.start().map(Start::scheduledTime))) {
       return "The run was started by hand, and is not repeated";
     } else if (window.isEmpty()) {
       return job.isEmpty() && record.mayRepeat()
           ? "The run is repeated if a leader has the job within the time of atLeastOnceWithin"
-          : NOT_REPEATED;
+          : StartedRun.NOT_REPEATED;
     } else if (record.nextTick().filter(tick -> !tick.isAfter(now.wall())).isPresent()) {
       return "The run is not repeated, because a later tick runs in its place";
     }

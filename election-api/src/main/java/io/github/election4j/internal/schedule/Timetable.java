@@ -144,14 +144,15 @@ public final class Timetable {
   public void beginHandOver(long nowNanos, long interruptNanos) {
     tenure.ifPresent(
         own -> {
-          own.handOver = Optional.of(new HandOverStarts(own.runs, nowNanos, interruptNanos));
+          own.handOver =
+              Optional.of(new JobHandOver(own, jobs.values(), own.runs, nowNanos, interruptNanos));
           own.lacking.pauseTicksUntil(nowNanos);
         });
   }
 
   /** Reports that the hand-over is now waiting only for the scheduled runs of this leadership. */
   public void onOtherWorkEnded() {
-    tenure.flatMap(own -> own.handOver).ifPresent(HandOverStarts::onOtherWorkEnded);
+    tenure.flatMap(own -> own.handOver).ifPresent(JobHandOver::onOtherWorkEnded);
   }
 
   /**
@@ -217,7 +218,7 @@ public final class Timetable {
   }
 
   /** The state that lasts for one active leadership and its hand-over. */
-  private final class Tenure {
+  private final class Tenure implements JobHandOver.Owner {
 
     private final long term;
     private final long gainedNanos;
@@ -241,7 +242,7 @@ public final class Timetable {
     /** Empty until this leader has read the other members' job records. */
     private Optional<TickPlanner> planner = Optional.empty();
 
-    private Optional<HandOverStarts> handOver = Optional.empty();
+    private Optional<JobHandOver> handOver = Optional.empty();
 
     /**
      * The latest result of {@link Replication#progress}. {@link #progressNanos} is the time at
@@ -289,16 +290,9 @@ public final class Timetable {
       lacking.takeDue(now).forEach(name -> lapseIfLacking(name, now));
       watched.takeDue(now).forEach(run -> reportIfStuck(run, now));
       updateStall(replication.progress(), now);
-      long waitNanos =
-          handOver.isPresent() && leader.isPresent()
-              ? flushIfPastInterrupts(handOver.get(), leader.get(), now)
-              : MAX_WAIT_NANOS;
-      if (handOver.filter(HandOverStarts::hasOtherWorkEnded).isPresent() && runs.isEmpty()) {
-        if (stalled) {
-          release(now);
-        } else if (leader.isPresent()) {
-          waitNanos = releaseIfComplete(handOver.get(), leader.get(), now);
-        }
+      long waitNanos = MAX_WAIT_NANOS;
+      if (handOver.isPresent()) {
+        waitNanos = Math.min(waitNanos, handOver.get().poll(leader, stalled, now));
       }
       return Math.min(
           waitNanos, Math.min(queue.nanosUntilFirst(now), lacking.nanosUntilFirst(now)));
@@ -407,7 +401,8 @@ public final class Timetable {
     }
 
     /** Removes a job from the queue, and retracts the job's pending claim on a tick, if any. */
-    void withdraw(JobState job) {
+    @Override
+    public void withdraw(JobState job) {
       queue.remove(job);
       job.isTickWaiting = false;
       Optional.ofNullable(claims.remove(job)).ifPresent(this::retract);
@@ -450,15 +445,7 @@ public final class Timetable {
     }
 
     private long nanosUntilAllowed(JobState job, Now now) {
-      if (handOver.isEmpty()) {
-        return 0;
-      }
-      Optional<JobRecord> record = store.find(job.name);
-      // If a run has stopped early because of the hand-over, another run would also stop early, and
-      // would overwrite the record that the next leader needs to repeat the first run.
-      return record.filter(JobRecord::isLeftOpen).isPresent()
-          ? JobState.NEVER
-          : handOver.get().nanosUntilAllowed(job, job.knownDuration(record), now);
+      return handOver.map(own -> own.nanosUntilAllowed(job, store.find(job.name), now)).orElse(0L);
     }
 
     private void retryAfter(JobState job, long nanos, Now now) {
@@ -539,64 +526,18 @@ public final class Timetable {
       }
     }
 
-    /**
-     * Flushes the records once the hand-over has interrupted the remaining runs, because no run
-     * starts after that time. Returns the nanoseconds until this method must be called again.
-     *
-     * <p>If a run outlasts the grace period, this leader never releases its lease. Without this
-     * flush, the next leader of a small cluster would be unable to determine, after this member has
-     * left, which ticks have started.
-     */
-    private long flushIfPastInterrupts(HandOverStarts ending, RecordLeader leader, Now now) {
-      long untilNanos = ending.interruptNanos - now.nanos();
-      if (untilNanos > 0) {
-        return Math.min(untilNanos, MAX_WAIT_NANOS);
-      }
-      flush(leader);
-      return MAX_WAIT_NANOS;
+    @Override
+    public void enqueueAll(Now now) {
+      jobs.values().forEach(job -> enqueue(job, now));
     }
 
-    /**
-     * Retracts the pending claims and flushes the job records. Safety: the flush marks the records
-     * as final, so no further tick may be claimed in this term.
-     */
-    private boolean flush(RecordLeader leader) {
-      List.copyOf(claims.keySet()).forEach(this::withdraw);
-      return leader.flush();
+    @Override
+    public List<JobState> claimed() {
+      return List.copyOf(claims.keySet());
     }
 
-    /**
-     * Lets the hand-over complete once the records are flushed. Returns the nanoseconds until this
-     * method must be called again.
-     */
-    private long releaseIfComplete(HandOverStarts ending, RecordLeader leader, Now now) {
-      if (hasLegacyVoter) {
-        if (ending.tryBeginPause(now)) {
-          jobs.values().forEach(job -> enqueue(job, now));
-          return 0;
-        }
-        long untilClear =
-            jobs.values().stream()
-                .mapToLong(job -> HandOverStarts.nanosUntilClear(job, now))
-                .max()
-                .orElse(0);
-        long pauseNanos = Math.min(untilClear, ending.nanosLeftOfPause(now));
-        if (pauseNanos > 0 || !claims.isEmpty()) {
-          return pauseNanos > 0 ? pauseNanos : MAX_WAIT_NANOS;
-        }
-      }
-      // Without the flush, the successor would treat the last runs as unfinished.
-      if (flush(leader)) {
-        long leftNanos = leader.awaitsFlush() ? ending.nanosLeftForLastVoters(now) : 0;
-        if (leftNanos > 0) {
-          return leftNanos;
-        }
-        release(now);
-      }
-      return MAX_WAIT_NANOS;
-    }
-
-    private void release(Now now) {
+    @Override
+    public void release(Now now) {
       stop(now);
       runner.release();
     }
@@ -606,20 +547,7 @@ public final class Timetable {
       jobs.values().forEach(this::withdraw);
 
       if (handOver.isPresent() && hasLegacyVoter) {
-        for (JobState job : jobs.values()) {
-          job.overdueTick(now)
-              .ifPresent(
-                  tick ->
-                      runner.report(
-                          new JobEvent(
-                              JobEvent.Kind.LEFT_TO_LEGACY_MEMBER,
-                              job.name,
-                              tick,
-                              "could not start its run of "
-                                  + tick
-                                  + " during the hand-over. The tick is lost if the next leader"
-                                  + " keeps no records.")));
-        }
+        handOver.get().warnOfOverdueTicks(runner, now);
       }
     }
 

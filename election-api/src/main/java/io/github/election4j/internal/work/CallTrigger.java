@@ -7,7 +7,6 @@ package io.github.election4j.internal.work;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.JobCutShortException;
-import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.internal.work.RunRegistry.Group;
@@ -210,16 +209,12 @@ public final class CallTrigger {
       if (closed) {
         return;
       }
-      Outcome outcome = Outcome.FAILED;
       try {
-        Outcomes.Result result =
-            outcomes.onCallEnded(run, job, thrown, job.isPresent() || borrowed.isPresent());
-        outcome = result.outcome();
-        cutShort = result.cutShort();
+        cutShort = outcomes.onCallEnded(run, job, thrown, job.isPresent() || borrowed.isPresent());
       } finally {
         // Report the end before close(), so that the timetable is notified before a hand-over
         // completes.
-        use.onEnded(outcome, run.hasStoppedForHandOver(thrown.isPresent()));
+        use.onEnded(run, thrown);
         close();
       }
     }

@@ -4,9 +4,11 @@
  */
 package io.github.election4j.internal.work;
 
+import io.github.election4j.JobStatus;
 import io.github.election4j.ScheduledRun;
 import io.github.election4j.internal.schedule.StartedRun;
 import java.time.Instant;
+import java.util.Optional;
 
 /** The {@link ScheduledRun} that is passed to a scheduled job. Thread-safe. */
 public record JobRun(Run run, StartedRun started) implements ScheduledRun {
@@ -31,11 +33,12 @@ public record JobRun(Run run, StartedRun started) implements ScheduledRun {
   }
 
   /**
-   * Returns whether the job uses {@code atLeastOnceWithin} and may have stopped early because of a
-   * hand-over. Called just after the job has returned or thrown. Such a run is recorded as
-   * interrupted, so that the next leader can repeat it.
+   * Returns whether a run that has just returned or thrown counts as interrupted. A run of the
+   * application's own {@code Election} can only say whether it is valid.
    */
-  public boolean isLeftOpen(boolean hasThrown) {
-    return started.mayRepeat() && run.hasStoppedForHandOver(hasThrown);
+  public static boolean isInterrupted(ScheduledRun any, Optional<Throwable> thrown) {
+    return any instanceof JobRun own
+        ? own.run.outcome(thrown, own.started.mayRepeat()) == JobStatus.Outcome.INTERRUPTED
+        : !any.isValid();
   }
 }

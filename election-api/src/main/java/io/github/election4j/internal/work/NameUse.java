@@ -4,7 +4,7 @@
  */
 package io.github.election4j.internal.work;
 
-import io.github.election4j.JobStatus;
+import java.util.Optional;
 
 /**
  * A permit for one call of {@code runJobIfLeader} to use a job name. The caller must invoke either
@@ -26,11 +26,7 @@ interface NameUse {
 
   default void onStarted(Run run) {}
 
-  /**
-   * Reports that the call has ended. {@code hasStopped} is the result of {@link
-   * Run#hasStoppedForHandOver}.
-   */
-  default void onEnded(JobStatus.Outcome outcome, boolean hasStopped) {
+  default void onEnded(Run run, Optional<Throwable> thrown) {
     onRefused();
   }
 }

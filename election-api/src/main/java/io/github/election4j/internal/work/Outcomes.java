@@ -34,12 +34,6 @@ final class Outcomes {
   private static final int MAX_LOGGED_RUNS = 500;
 
   /**
-   * The outcome of a call. If a job was interrupted, {@code cutShort} is the exception to throw to
-   * the job's caller.
-   */
-  record Result(Outcome outcome, Optional<JobCutShortException> cutShort) {}
-
-  /**
    * A failure in a term. Only the exception's class is kept, because the failure is published in
    * {@code ElectionHealth.detail()}, and the exception's message may contain secrets.
    */
@@ -102,36 +96,39 @@ final class Outcomes {
 
   /**
    * Reports the end of a call of {@code runIfLeader} or {@code runJobIfLeader}. {@code tracked} is
-   * true if the outcome affects {@link TaskStatus#failing()}.
+   * true if the outcome affects {@link TaskStatus#failing()}. If the call was cut short, returns
+   * the exception for a job's caller.
    */
-  Result onCallEnded(Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
-    return isCutShort(run, thrown)
-        ? new Result(Outcome.INTERRUPTED, Optional.of(onCutShort(run, job, thrown, "")))
-        : new Result(onFinished(run, job, thrown, tracked), Optional.empty());
+  Optional<JobCutShortException> onCallEnded(
+      Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
+    // A call is never repeated, so its caller gets the job's own result even during a hand-over.
+    if (run.outcome(thrown, /* mayRepeat= */ false) == Outcome.INTERRUPTED) {
+      return Optional.of(onCutShort(run, job, thrown, ""));
+    }
+    onFinished(run, job, thrown, tracked);
+    return Optional.empty();
   }
 
   /** Reports the end of a run that the timetable has started. */
   Outcome onScheduledRunEnded(Run run, StartedRun started, Optional<Throwable> thrown) {
     Optional<String> job = Optional.of(started.name());
-    if (!isCutShort(run, thrown) && !new JobRun(run, started).isLeftOpen(thrown.isPresent())) {
-      return onFinished(run, job, thrown, true);
+    Outcome outcome = run.outcome(thrown, started.mayRepeat());
+    // The lack of a thread is logged as a failure, even if the run will be repeated.
+    if (outcome != Outcome.INTERRUPTED || run.lacksThread) {
+      onFinished(run, job, thrown, true);
+    } else {
+      thrown.filter(Error.class::isInstance).ifPresent(error -> onFailure(run, job, error));
+      onCutShort(run, job, thrown, ". " + started.describeRepetition());
     }
-    thrown.filter(Error.class::isInstance).ifPresent(error -> onFailure(run, job, error));
-    onCutShort(run, job, thrown, ". " + started.describeRepetition());
-    return Outcome.INTERRUPTED;
+    return outcome;
   }
 
-  private static boolean isCutShort(Run run, Optional<Throwable> thrown) {
-    return thrown.isPresent() ? !run.isFailure(thrown.get()) : run.isCutShort();
-  }
-
-  private Outcome onFinished(
+  private void onFinished(
       Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
     if (tracked) {
       setFailing(job, run.term(), thrown);
     }
     thrown.ifPresent(failure -> onFailure(run, job, failure));
-    return thrown.isPresent() ? Outcome.FAILED : Outcome.SUCCEEDED;
   }
 
   void onScheduleFailed(String name, long term, Throwable thrown, Duration delay) {

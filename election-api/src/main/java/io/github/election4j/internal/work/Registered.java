@@ -77,6 +77,7 @@ abstract class Registered implements Registration {
     try {
       thread.start();
     } catch (RuntimeException | Error noThread) {
+      run.lacksThread = true;
       body.onReturned(run, Optional.of(noThread));
       end(run, body);
     }

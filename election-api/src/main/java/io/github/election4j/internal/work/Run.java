@@ -5,6 +5,7 @@
 package io.github.election4j.internal.work;
 
 import io.github.election4j.JobCutShortException;
+import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.Leadership;
 import io.github.election4j.internal.work.RunRegistry.Group;
 import io.github.election4j.internal.work.TaskLauncher.RunThread;
@@ -50,6 +51,9 @@ final class Run implements Leadership {
   private volatile boolean foundHandOver;
   private volatile boolean interrupted;
   private volatile boolean ended;
+
+  /** Whether the JVM could not start a thread for this run. */
+  volatile boolean lacksThread;
 
   /**
    * The exception that was most recently passed to {@link #markReported}. Confined to the run's
@@ -169,12 +173,20 @@ final class Run implements Leadership {
   }
 
   /**
-   * Returns whether the job may have stopped early because of a hand-over. Returns true if the job
-   * has called {@link #isHandingOver} and the result was true. Also returns true if the job has
-   * thrown an exception during the hand-over, because the application may be shutting down.
+   * Decides the outcome of work that has just returned or thrown, for the records, the counters and
+   * the meters.
+   *
+   * @param mayRepeat whether the job uses {@code atLeastOnceWithin}. Such a job also counts as
+   *     interrupted if its work may be incomplete for another reason: it got no thread, was told of
+   *     a hand-over, or threw during a hand-over, when the application may be shutting down
    */
-  boolean hasStoppedForHandOver(boolean hasThrown) {
-    return foundHandOver || (hasThrown && leadership.isHandingOver());
+  Outcome outcome(Optional<Throwable> thrown, boolean mayRepeat) {
+    boolean isCut = thrown.isPresent() ? !isFailure(thrown.get()) : isCutShort();
+    boolean hasStopped = foundHandOver || (thrown.isPresent() && leadership.isHandingOver());
+    if (isCut || (mayRepeat && (hasStopped || lacksThread))) {
+      return Outcome.INTERRUPTED;
+    }
+    return thrown.isPresent() ? Outcome.FAILED : Outcome.SUCCEEDED;
   }
 
   /**

@@ -302,7 +302,6 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     private final StartedRun started;
     private final ScheduledJob work;
     private volatile Outcome outcome = Outcome.FAILED;
-    private volatile boolean hasThread;
 
     RunByTimetable(StartedRun started, ScheduledJob work) {
       this.started = started;
@@ -311,7 +310,6 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
 
     @Override
     public void execute(Run run) throws Exception {
-      hasThread = true;
       started.attach(run::stack);
       if (!run.isCutShort()) {
         work.run(new JobRun(run, started));
@@ -320,11 +318,7 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
 
     @Override
     public void onReturned(Run run, Optional<Throwable> thrown) {
-      Outcome own = outcomes.onScheduledRunEnded(run, started, thrown);
-      // A run whose thread could not be started is logged as a failure. If the job uses
-      // atLeastOnceWithin, the run is nevertheless recorded as interrupted, because the work was
-      // never attempted.
-      outcome = !hasThread && started.mayRepeat() ? Outcome.INTERRUPTED : own;
+      outcome = outcomes.onScheduledRunEnded(run, started, thrown);
     }
 
     @Override
@@ -362,8 +356,8 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     }
 
     @Override
-    public void onEnded(Outcome outcome, boolean hasStopped) {
-      onRunEnded(started, hasStopped && started.mayRepeat() ? Outcome.INTERRUPTED : outcome);
+    public void onEnded(Run run, Optional<Throwable> thrown) {
+      onRunEnded(started, run.outcome(thrown, started.mayRepeat()));
     }
   }
 }

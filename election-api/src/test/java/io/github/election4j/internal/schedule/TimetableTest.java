@@ -1119,6 +1119,6 @@ class TimetableTest {
     lead();
     passTo(2_990);
 
-    assertEquals(10 * MILLI, HandOverStarts.nanosUntilClear(states.get("job"), now()));
+    assertEquals(10 * MILLI, JobHandOver.nanosUntilClear(states.get("job"), now()));
   }
 }
