@@ -4,6 +4,8 @@
  */
 package io.github.election4j.spring;
 
+import static org.springframework.beans.factory.BeanFactoryUtils.transformedBeanName;
+
 import io.github.election4j.Election;
 import io.github.election4j.internal.adapter.HostedMember;
 import java.util.Optional;
@@ -88,7 +90,7 @@ final class ElectionLifecycle
   private void onServersStarted(HostedMember member) {
     for (String name : context.getBeanNamesForType(SmartLifecycle.class, false, false)) {
       if (!name.equals(BEAN_NAME)) {
-        context.getBeanFactory().registerDependentBean(name, BEAN_NAME);
+        context.getBeanFactory().registerDependentBean(transformedBeanName(name), BEAN_NAME);
       }
     }
     member.setReachable(true);
@@ -98,6 +100,8 @@ final class ElectionLifecycle
     if (pause.isPresent()) {
       pause = Optional.of(new Pause(election, mayLead));
     } else if (!isClosing) {
+      // A runner may have started the server, so the contact wait begins again.
+      hosted.ifPresent(member -> member.setReachable(true));
       election.eligible(mayLead);
     }
   }

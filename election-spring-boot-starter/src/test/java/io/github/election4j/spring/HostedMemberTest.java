@@ -6,21 +6,27 @@ package io.github.election4j.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.spi.ByteTransport;
+import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
+import io.github.election4j.transport.inmemory.InMemoryTransportProvider;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.CommandLineRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
@@ -78,12 +84,10 @@ class HostedMemberTest {
       "The contact wait does not end before the server has started, and the member closes before"
           + " the server stops")
   void order(@TempDir Path folder) {
-    List<String> arguments = new ArrayList<>(JobApplication.SOLE_VOTER);
-    arguments.addAll(
-        List.of("--election.members=a=here:1", "--election.id=a", "--election.state=" + folder));
+
     Server server;
     try (ConfigurableApplicationContext application =
-        new JobApplication(Server.class).run(arguments.toArray(String[]::new))) {
+        new JobApplication(Server.class).run(soleFounder(folder))) {
       server = application.getBean(Server.class);
       Await.until("the member leads", application.getBean(Election.class)::isLeader);
     }
@@ -98,6 +102,41 @@ class HostedMemberTest {
         new JobApplication(Object.class).run("--election.replicas=" + FreePorts.nextAddress())) {
       assertEquals(
           ElectionLifecycle.PHASE, application.getBean(ElectionLifecycle.class).getPhase());
+    }
+  }
+
+  private static String[] soleFounder(Path folder) {
+    List<String> arguments = new ArrayList<>(JobApplication.SOLE_VOTER);
+    arguments.addAll(
+        List.of("--election.members=a=here:1", "--election.id=a", "--election.state=" + folder));
+    return arguments.toArray(String[]::new);
+  }
+
+  /** Stands for a runner that starts the server after a contact wait would have ended. */
+  record LateRunner(Election election, AtomicLong endNanos) implements CommandLineRunner {
+    @Override
+    public void run(String... arguments) {
+      assertThrows(TimeoutException.class, () -> election.awaitLeader(Duration.ofMillis(1_500)));
+      endNanos.set(System.nanoTime());
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("The contact wait begins again when the runners have returned")
+  void runner(@TempDir Path folder) {
+    AtomicLong endNanos = new AtomicLong();
+    try (ConfigurableApplicationContext application =
+        new JobApplication(LateRunner.class)
+            .with(
+                context -> {
+                  context.registerBean(AtomicLong.class, () -> endNanos);
+                  context.registerBean(TransportProvider.class, InMemoryTransportProvider::new);
+                })
+            .run(soleFounder(folder))) {
+      Await.until("the member leads", application.getBean(Election.class)::isLeader);
+
+      assertTrue(System.nanoTime() - endNanos.get() > Duration.ofMillis(500).toNanos());
     }
   }
 }

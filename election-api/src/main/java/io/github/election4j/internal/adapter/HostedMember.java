@@ -17,7 +17,7 @@ public interface HostedMember {
   boolean isHosted();
 
   /**
-   * Reports whether requests can arrive. The contact wait counts only from the moment at which they
+   * Reports whether requests can arrive. The contact wait counts from the latest report that they
    * can (design, section 5 rule 12, Bootstrap).
    */
   void setReachable(boolean reachable);

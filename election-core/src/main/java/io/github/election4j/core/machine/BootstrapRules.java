@@ -115,11 +115,11 @@ final class BootstrapRules {
   }
 
   /**
-   * Starts the contact wait again when this node becomes reachable. Safety: an existing cluster
-   * cannot call an unreachable node, so that time must not count as waiting time.
+   * Starts the contact wait again each time that this node is reported as reachable. Safety: an
+   * existing cluster cannot call an unreachable node, so that time must not count as waiting time.
    */
   void setReachable(boolean isReachable, long nowNanos) {
-    if (!reachable && waitEndNanos.isPresent()) {
+    if (isReachable && waitEndNanos.isPresent()) {
       waitEndNanos = OptionalLong.of(nowNanos + state.settings.contactWaitNanos());
     }
     reachable = isReachable;

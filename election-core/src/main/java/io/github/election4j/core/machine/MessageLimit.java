@@ -36,7 +36,7 @@ public record MessageLimit(String group, int maxBytes) {
       return Optional.empty();
     }
     return Optional.of(
-        "a list of %d members needs messages of %d bytes, but the transport's maxMessageBytes() leaves room for %d. Use fewer members or shorter ids and addresses, or raise that limit"
+        "a list of %d members needs messages of %d bytes, but the transport's maxMessageBytes() leaves room for %d. Remove a member first, shorten the ids and addresses, or raise that limit"
             .formatted(members.size(), bytesFor(members), maxBytes));
   }
 

@@ -165,7 +165,6 @@ class LoneFounderTest {
     a.pass(WAIT - 1);
     assertEquals(0, a.term());
 
-    a.step(new Input.ReachabilityChanged(true));
     a.pass(2 * MachineDriver.HEARTBEAT);
     assertTrue(a.isActive());
   }

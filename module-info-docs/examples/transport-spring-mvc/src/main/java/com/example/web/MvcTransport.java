@@ -53,6 +53,7 @@ class MvcTransport implements ByteTransport {
     secret = new Secret(settings.getRequiredProperty(Secret.VARIABLE).strip());
     port = settings.getProperty("server.port", "8080");
     Ssl ssl = Binder.get(settings).bind("server.ssl", Ssl.class).orElse(null);
+    // If the service sets spring.mvc.servlet.path, append that path too.
     String path = settings.getProperty("server.servlet.context-path", "").replaceAll("/$", "");
     url = (Ssl.isEnabled(ssl) ? "https" : "http") + "://%s" + path + ROUTE;
   }
@@ -98,14 +99,16 @@ class MvcTransport implements ByteTransport {
   }
 
   /**
-   * Exempts the route from the login and the CSRF token. If the service already has a filter chain,
-   * add the first two statements to that chain, and delete this method.
+   * Exempts the route from the login and the CSRF token. This chain replaces Boot's default chain,
+   * so it also permits the health probes. If the service already has a filter chain, add the first
+   * two statements to that chain, and delete this method.
    */
   @Bean
   static SecurityFilterChain security(HttpSecurity http) throws Exception {
     http.csrf(csrf -> csrf.ignoringRequestMatchers(ROUTE));
-    http.authorizeHttpRequests(requests -> requests.requestMatchers(ROUTE).permitAll());
-    http.authorizeHttpRequests(requests -> requests.anyRequest().authenticated());
+    http.authorizeHttpRequests(
+        all -> all.requestMatchers(ROUTE, "/actuator/health/**").permitAll());
+    http.authorizeHttpRequests(all -> all.anyRequest().authenticated());
     return http.httpBasic(withDefaults()).build();
   }
 }
