@@ -34,13 +34,16 @@ import java.util.Optional;
  *
  * <pre>
  * Body     identity, term, after, through, memory.configuration, memory.completeTerm: long each;
- *          list of Record
+ *          list of Record; incarnation: long, only in an APPEND in which it is not 0
  * Record   name, schedule: text; version.term, version.sequence: long; covered: time;
  *          next, open: optional time; crashes: byte; optional Start;
  *          lastOutcome: optional byte, see OUTCOMES; optional Success
  * Start    scheduledTime, startTime: time; memberId: text; term: long; ended: flag
  * Success  end: time; duration: long, in nanoseconds
  * </pre>
+ *
+ * <p>A reply has no identity, and begins with the follower's incarnation instead. Previews 7 and 8
+ * ignore that field. They send 0 there, and so never get the last field, which they would refuse.
  */
 public final class RecordCodec {
 
@@ -55,7 +58,8 @@ public final class RecordCodec {
   private static final int BODY_HEADER_BYTES = 50;
 
   /**
-   * The encoded size of a record with all optional fields, excluding the characters of its strings.
+   * The encoded size of a record with all optional fields, excluding the characters of its strings,
+   * plus 10 bytes that leave room for the incarnation after the last record.
    */
   private static final int FIXED_BYTES = 128;
 
@@ -121,13 +125,11 @@ public final class RecordCodec {
     return bytes;
   }
 
-  /**
-   * Encodes a message. {@code identity} is the sender's identity in a request, and 0 in a reply.
-   */
+  /** Encodes a message. {@code identity} is the sender's identity, which only a request carries. */
   public static Envelope encode(String sender, long identity, RecordMessage message) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
-      out.writeLong(identity);
+      out.writeLong(isOfFollower(message.kind()) ? message.incarnation() : identity);
       out.writeLong(message.term());
       out.writeLong(message.after());
       out.writeLong(message.through());
@@ -137,10 +139,17 @@ public final class RecordCodec {
       for (JobRecord record : message.records()) {
         write(out, record);
       }
+      if (message.kind() == Kind.APPEND && message.incarnation() != 0) {
+        out.writeLong(message.incarnation());
+      }
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
     return new Envelope(sender, KINDS.indexOf(message.kind()) + 1, bytes.toByteArray());
+  }
+
+  private static boolean isOfFollower(Kind kind) {
+    return kind == Kind.SOME_RECORDS || kind == Kind.LAST_RECORDS || kind == Kind.APPENDED;
   }
 
   /**
@@ -210,7 +219,8 @@ public final class RecordCodec {
       throw new UnsupportedOperationException("unknown kind of envelope: " + envelope.kind());
     }
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(envelope.body()));
-    in.skipNBytes(Long.BYTES);
+    Kind kind = KINDS.get(envelope.kind() - 1);
+    long first = in.readLong();
     long term = readCount(in, "term", WireLimits.MAX_TERM);
     long after = readCount(in, "position", WireLimits.MAX_TERM);
     long through = readCount(in, "position", WireLimits.MAX_TERM);
@@ -221,8 +231,10 @@ public final class RecordCodec {
     for (int count = in.readUnsignedShort(); count > 0; count--) {
       records.add(readRecord(in, term));
     }
+    long last = kind == Kind.APPEND && in.available() == Long.BYTES ? in.readLong() : 0;
     require(in.available() == 0, "bytes after the last record");
-    return new RecordMessage(KINDS.get(envelope.kind() - 1), term, after, through, memory, records);
+    long incarnation = isOfFollower(kind) ? first : last;
+    return new RecordMessage(kind, term, after, through, memory, records, incarnation);
   }
 
   /** Reads and validates one record. The terms in the record must not exceed {@code maxTerm}. */

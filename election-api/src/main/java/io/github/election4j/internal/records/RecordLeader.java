@@ -71,8 +71,14 @@ public final class RecordLeader {
      */
     TOO_EARLY,
     /**
-     * The latest call failed. Until the peer replies, the leader retries at increasing intervals,
-     * with messages that carry no records.
+     * One call got no reply, and is repeated at once, because a single lost message must not cause
+     * a doubt.
+     */
+    RETRYING,
+
+    /**
+     * The peer has refused a call, or two calls in a row got no reply. Until the peer replies, the
+     * leader retries at increasing intervals, with messages that carry no records.
      */
     FAILING,
     /** The peer does not support envelopes, and is not called again until it restarts. */
@@ -372,7 +378,7 @@ public final class RecordLeader {
       // A peer that failed earlier may have recovered, so each voter is called again.
       peers.values().stream()
           .filter(Peer::isFailing)
-          .forEach(peer -> peer.state = PeerState.RESPONSIVE);
+          .forEach(peer -> peer.state = PeerState.RETRYING);
     }
     return isMajority(voters(Peer::isFlushed), true) || !awaitsFlush();
   }
@@ -432,6 +438,12 @@ public final class RecordLeader {
 
     /** The position in this leader's store up to which the peer has confirmed the records. */
     private long held;
+
+    /**
+     * The incarnation in the latest reply, and so the process that {@link #held} describes. Empty
+     * until the peer has replied.
+     */
+    private OptionalLong incarnation = OptionalLong.empty();
 
     Peer(ConfigurationMember member, long nowNanos) {
       this.member = member;
@@ -494,15 +506,15 @@ public final class RecordLeader {
         return RecordMessage.of(Kind.APPEND, term, held);
       }
       RecordMessage append = store.changesAfter(held, Kind.APPEND, term);
-      needsCall = append.through() < store.position();
+      needsCall = append.through() < store.position() || incarnation.isEmpty();
       if (needsCall || !isComplete()) {
         return append;
       }
       boolean isFinal = phase == Phase.FLUSHING;
       flush = isFinal && flush == Flush.NOT_SENT ? Flush.SENT : flush;
-      return append.with(
-          Kind.APPEND,
-          new Memory(configuration.id().version(), isFinal && !hasLegacyVoter() ? term : 0));
+      long completeTerm = isFinal && !hasLegacyVoter() ? term : 0;
+      Memory complete = new Memory(configuration.id().version(), completeTerm);
+      return append.with(Kind.APPEND, complete).withIncarnation(incarnation.getAsLong());
     }
 
     @Override
@@ -513,12 +525,12 @@ public final class RecordLeader {
         state = isFailing() ? state : PeerState.TOO_EARLY;
         needsCall = true;
       } else if (reply.term() != term) {
-        onFailure(nowNanos);
+        fail(nowNanos);
       } else {
         switch (reply.kind()) {
           case SOME_RECORDS, LAST_RECORDS -> onRecords(reply);
-          case APPENDED -> onAppended(Math.min(reply.through(), store.position()));
-          default -> onFailure(nowNanos);
+          case APPENDED -> onAppended(reply);
+          default -> fail(nowNanos);
         }
       }
     }
@@ -530,21 +542,33 @@ public final class RecordLeader {
       if (isReading()) {
         reply.records().forEach(store::merge);
         read = reply.through();
+        incarnation = OptionalLong.of(reply.incarnation());
         memory = reply.memory();
         hasSentAll = reply.kind() == Kind.LAST_RECORDS;
       }
     }
 
-    private void onAppended(long position) {
-      // The position decreases if the peer has restarted.
-      needsCall |= isFailing() || position < held;
+    private void onAppended(RecordMessage reply) {
+      long position = Math.min(reply.through(), store.position());
+      OptionalLong replier = OptionalLong.of(reply.incarnation());
+      // A new process has ignored the Memory. In previews 7 and 8, only a lower position reveals
+      // it.
+      boolean isNewProcess = !replier.equals(incarnation) || position < held;
+      needsCall |= isFailing() || isNewProcess;
       held = position;
-      flush = flush == Flush.SENT ? Flush.CONFIRMED : flush;
+      incarnation = replier;
+      flush = flush == Flush.NOT_SENT || isNewProcess ? Flush.NOT_SENT : Flush.CONFIRMED;
       state = PeerState.RESPONSIVE;
     }
 
     @Override
     public void onFailure(long nowNanos) {
+      boolean isFirst = state != PeerState.RETRYING && !isFailing();
+      fail(nowNanos);
+      state = isFirst ? PeerState.RETRYING : state;
+    }
+
+    private void fail(long nowNanos) {
       inFlight = false;
       failingSinceNanos = isFailing() ? failingSinceNanos : nowNanos;
       state = PeerState.FAILING;

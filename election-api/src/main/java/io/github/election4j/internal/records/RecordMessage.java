@@ -15,9 +15,17 @@ import java.util.List;
  * @param after where the range begins, exclusive
  * @param through where the range ends, inclusive
  * @param memory how complete the sender's store is
+ * @param incarnation identifies the follower's process: the sender of a reply, or the process to
+ *     which the {@code memory} of an {@link Kind#APPEND} applies. Previews 7 and 8 send 0
  */
 public record RecordMessage(
-    Kind kind, long term, long after, long through, Memory memory, List<JobRecord> records) {
+    Kind kind,
+    long term,
+    long after,
+    long through,
+    Memory memory,
+    List<JobRecord> records,
+    long incarnation) {
 
   /** The kind of a message. {@link RecordCodec} defines the codes on the wire. */
   public enum Kind {
@@ -69,10 +77,14 @@ public record RecordMessage(
   }
 
   RecordMessage with(Kind other, Memory vouched) {
-    return new RecordMessage(other, term, after, through, vouched, records);
+    return new RecordMessage(other, term, after, through, vouched, records, incarnation);
+  }
+
+  RecordMessage withIncarnation(long ofFollower) {
+    return new RecordMessage(kind, term, after, through, memory, records, ofFollower);
   }
 
   static RecordMessage of(Kind kind, long term, long position) {
-    return new RecordMessage(kind, term, position, position, Memory.NONE, List.of());
+    return new RecordMessage(kind, term, position, position, Memory.NONE, List.of(), 0);
   }
 }

@@ -222,6 +222,6 @@ public final class RecordStore {
       }
       records.add(entry.getValue());
     }
-    return new RecordMessage(kind, term, after, through, Memory.NONE, records);
+    return new RecordMessage(kind, term, after, through, Memory.NONE, records, 0);
   }
 }

@@ -31,6 +31,7 @@ public final class Replication {
 
   private final RecordStore store;
   private final LegacyMembers legacy;
+  private final long incarnation;
   private Optional<RecordLeader> leader = Optional.empty();
   private boolean wanted;
   private boolean hasFollowed;
@@ -51,7 +52,9 @@ public final class Replication {
   private long sweptNanos;
   private OptionalLong startNanos = OptionalLong.empty();
 
-  public Replication(RecordStore store, LegacyMembers legacy) {
+  /** {@code incarnation} is positive, and differs from that of this member's earlier processes. */
+  public Replication(RecordStore store, LegacyMembers legacy, long incarnation) {
+    this.incarnation = incarnation;
     this.store = store;
     this.legacy = legacy;
   }
@@ -148,7 +151,8 @@ public final class Replication {
       return RecordMessage.of(Kind.NOT_FOLLOWING, request.term(), 0);
     }
     probe.answered = true;
-    return request.kind() == Kind.APPEND ? append(request) : read(request);
+    RecordMessage reply = request.kind() == Kind.APPEND ? append(request) : read(request);
+    return reply.withIncarnation(incarnation);
   }
 
   private RecordMessage read(RecordMessage request) {
@@ -171,7 +175,11 @@ public final class Replication {
     if (request.after() <= held) {
       held = Math.max(held, request.through());
       long version = request.memory().configuration();
-      if (version > 0) {
+      // Safety: a transport may deliver a message for an earlier process again. That process may
+      // have confirmed later claims, so the message proves nothing about this process's memory.
+      if (version > 0 && (request.incarnation() == incarnation || request.incarnation() == 0)) {
+        // A late duplicate must not make the memory look older.
+        version = isCaughtUp ? Math.max(version, store.memory().configuration()) : version;
         isCaughtUp = true;
         store.setMemory(
             new Memory(

@@ -116,7 +116,9 @@ final class RunRecorder {
     Start run = record.start().orElseThrow();
     boolean crashed = outcome == Outcome.UNKNOWN;
     Plan plan = record.plan();
-    int crashes = plan.crashes() + (crashed && plan.open().isPresent() ? 1 : 0);
+    // The crash of a run by hand is no crash of the open tick.
+    boolean isOfOpenTick = plan.open().equals(Optional.of(run.scheduledTime()));
+    int crashes = plan.crashes() + (crashed && isOfOpenTick ? 1 : 0);
     JobRecord ended =
         record
             .ended(outcome, Optional.empty())

@@ -77,7 +77,7 @@ final class RecordKeeper {
     store = new RecordStore(isScheduledHere, maxRecordsBytes(host));
     store.restore(host.recordFile());
     inUse = !store.isEmpty();
-    replication = new Replication(store, legacy);
+    replication = new Replication(store, legacy, host.incarnation());
   }
 
   /**

@@ -122,6 +122,11 @@ public interface WorkHost {
     return OptionalInt.of(Envelope.MAX_BODY_BYTES);
   }
 
+  /** Returns a positive number that differs between the starts of a member that has peers. */
+  default long incarnation() {
+    return 1;
+  }
+
   default RecordFile recordFile() {
     return RecordFile.NONE;
   }

@@ -29,7 +29,8 @@ class RecordCodecTest {
           1,
           3,
           new RecordMessage.Memory(2, 7),
-          List.of(TestRecords.full("a", 7, 2), TestRecords.record("b")));
+          List.of(TestRecords.full("a", 7, 2), TestRecords.record("b")),
+          0);
 
   @Test
   @DisplayName("RecordCodec encodes job records in the binary format that other releases expect")
@@ -98,7 +99,13 @@ class RecordCodecTest {
             "a",
             5,
             new RecordMessage(
-                RecordMessage.Kind.APPEND, 6, 0, 1, RecordMessage.Memory.NONE, MESSAGE.records()));
+                RecordMessage.Kind.APPEND,
+                6,
+                0,
+                1,
+                RecordMessage.Memory.NONE,
+                MESSAGE.records(),
+                0));
 
     assertEquals(
         "the records have the term 7; expected 0 to 6",
@@ -127,11 +134,30 @@ class RecordCodecTest {
             0,
             1,
             RecordMessage.Memory.NONE,
-            List.of(JobRecord.of("job", "", Instant.EPOCH, Optional.empty())));
+            List.of(JobRecord.of("job", "", Instant.EPOCH, Optional.empty())),
+            0);
     byte[] body = RecordCodec.encode("a", 5, message).body();
     body[body.length - 1] = 2;
     Exception refusal =
         assertThrows(IOException.class, () -> RecordCodec.decode(new Envelope("a", 4, body)));
     assertTrue(refusal.getMessage().contains("flag"), refusal::getMessage);
+  }
+
+  @Test
+  @DisplayName(
+      "A follower's incarnation begins its reply, and ends an APPEND within the size limit")
+  void incarnation() throws IOException {
+    RecordMessage reply = RecordMessage.of(RecordMessage.Kind.APPENDED, 7, 3).withIncarnation(9);
+    JobRecord record = TestRecords.full("\u8a08\0\u0080", 7, 2);
+    RecordMessage append =
+        new RecordMessage(RecordMessage.Kind.APPEND, 7, 1, 3, MESSAGE.memory(), List.of(record), 9);
+    Envelope request = RecordCodec.encode("a", 5, append);
+
+    assertEquals(9, RecordCodec.identityIn(RecordCodec.encode("b", 0, reply)));
+    assertEquals(reply, RecordCodec.decode(RecordCodec.encode("b", 0, reply)));
+    assertTrue(HexFormat.of().formatHex(request.body()).matches("0{15}5.*0{15}9"));
+    assertEquals(append, RecordCodec.decode(request));
+    assertEquals(
+        RecordCodec.sizeOf(record) - 4, RecordCodec.maxRecordsBytes(request.body().length));
   }
 }

@@ -42,6 +42,7 @@ class ReplicationTest {
   private String leader = "";
   private long term;
   private long nanos;
+  private long starts;
 
   ReplicationTest() {
     List.of("a", "b", "c").forEach(this::start);
@@ -49,7 +50,7 @@ class ReplicationTest {
 
   private void start(String id) {
     stores.put(id, new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES));
-    members.put(id, new Replication(stores.get(id), new LegacyMembers()));
+    members.put(id, new Replication(stores.get(id), new LegacyMembers(), ++starts));
     members.values().forEach(member -> member.onPeerRestarted(id));
   }
 
@@ -308,9 +309,7 @@ class ReplicationTest {
     unreachable.clear();
     unreachable.add("a");
     elect("b");
-
-    poll().forEach(this::deliver);
-    update("b");
+    settle();
 
     assertEquals(IN_DOUBT, members.get("b").writer().orElseThrow().result());
   }
@@ -507,5 +506,66 @@ class ReplicationTest {
     settle();
 
     assertEquals(CERTAIN, members.get("c").writer().orElseThrow().result());
+  }
+
+  @Test
+  @DisplayName(
+      "A restarted voter does not count as remembering because it receives the messages of its"
+          + " earlier process")
+  void replayedAppend() {
+    lead("a").write(TestRecords.record("old"), true);
+    RecordMessage old = poll().getFirst().request();
+    start("b");
+    members.get("b").answer("a", old, update("b"));
+    unreachable.add("a");
+
+    assertEquals(IN_DOUBT, lead("c").result());
+  }
+
+  @Test
+  @DisplayName("A voter trusts a leader of preview 8, whose messages have no incarnation")
+  void appendOfPreview8() {
+    lead("a").write(TestRecords.record("job"), true);
+    start("b");
+    members.get("b").answer("a", poll().getFirst().request().withIncarnation(0), update("b"));
+    unreachable.add("a");
+
+    assertEquals(CERTAIN, lead("c").result());
+  }
+
+  @Test
+  @DisplayName("A late duplicate does not make a voter's memory look older")
+  void lateDuplicate() {
+    lead("a").write(TestRecords.record("job"), true);
+    List<RecordCall> old = poll();
+    old.forEach(this::deliver);
+    configuration = TestRecords.voters(3, "a", "b", "c");
+    settle();
+    old.forEach(this::deliver);
+    unreachable.add("a");
+
+    assertEquals(CERTAIN, lead("c").result());
+  }
+
+  @Test
+  @DisplayName(
+      "A single lost read causes no doubt, and a single lost flush does not end a hand-over")
+  void singleLoss() {
+    lead("a").write(TestRecords.record("job"), true);
+    settle();
+    start("a");
+    elect("b");
+    List<RecordCall> reads = poll();
+    deliver(reads.getFirst());
+    reads.getLast().receiver().onFailure(nanos);
+    settle();
+    RecordLeader b = members.get("b").writer().orElseThrow();
+    assertEquals(CERTAIN, b.result());
+
+    b.flush();
+    poll().forEach(call -> call.receiver().onFailure(nanos));
+    assertFalse(b.flush());
+    settle();
+    assertTrue(b.flush());
   }
 }

@@ -57,7 +57,7 @@ class TimetableTest {
   private record Run(String job, long started, long scheduled) {}
 
   private final RecordStore store = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
-  private final Replication replication = new Replication(store, new LegacyMembers());
+  private final Replication replication = new Replication(store, new LegacyMembers(), 1);
   private final Map<String, JobState> states = new HashMap<>();
   private OpenNames names = new OpenNames();
   private final Map<String, Long> durations = new HashMap<>();
@@ -648,7 +648,7 @@ class TimetableTest {
     replication.update(led, nanos(time), now().wall());
     RecordMessage.Memory complete = new RecordMessage.Memory(1, 0);
     replication.answer(
-        "b", new RecordMessage(RecordMessage.Kind.APPEND, 1, 0, 0, complete, List.of()), led);
+        "b", new RecordMessage(RecordMessage.Kind.APPEND, 1, 0, 0, complete, List.of(), 0), led);
     passTo(3_000);
     assertEquals(List.of(), warnings);
     passTo(60_000);
@@ -763,7 +763,8 @@ class TimetableTest {
     lead();
     passTo(1_500);
     timetable.stop(now());
-    JobRecord.Start other = new JobRecord.Start(now().wall(), now().wall(), "b", ++term, false);
+    JobRecord.Start other =
+        new JobRecord.Start(Instant.ofEpochSecond(1), now().wall(), "b", ++term, false);
     replication.writeLate(store.find("job").orElseThrow().started(other), term);
     lead();
     passTo(1_501);
@@ -1028,7 +1029,7 @@ class TimetableTest {
    */
   private void leadWithSilentVoter(long runMillis) {
     RecordStore copy = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
-    Replication follower = new Replication(copy, new LegacyMembers());
+    Replication follower = new Replication(copy, new LegacyMembers(), 1);
     add("report", every(60_000).atLeastOnceWithin(Duration.ofSeconds(30)), runMillis);
     lead();
     Members own = new Members("a", term, Optional.of("a"), TestRecords.voters(2, "a", "b", "c"));

@@ -50,6 +50,7 @@ final class DriverWorkHost implements WorkHost {
   private final Runnable onRunsEnded;
   private final Transport transport;
   private final RecordFile recordFile;
+  private final long incarnation;
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   DriverWorkHost(
@@ -57,6 +58,7 @@ final class DriverWorkHost implements WorkHost {
       PublishedView view,
       Transport transport,
       RecordFile recordFile,
+      long incarnation,
       TaskEligibility eligibility,
       Consumer<ElectionEvent> events,
       Runnable onRunsEnded) {
@@ -67,6 +69,7 @@ final class DriverWorkHost implements WorkHost {
     this.onRunsEnded = onRunsEnded;
     this.transport = transport;
     this.recordFile = recordFile;
+    this.incarnation = incarnation;
   }
 
   @Override
@@ -154,6 +157,11 @@ final class DriverWorkHost implements WorkHost {
   @Override
   public RecordFile recordFile() {
     return recordFile;
+  }
+
+  @Override
+  public long incarnation() {
+    return incarnation;
   }
 
   /** Allows for the longest id as the sender, because the id of a replica can change. */

@@ -211,6 +211,7 @@ public final class GroupDriver {
         view,
         outputs.transport(),
         outputs.records(),
+        machine.sender().incarnation(),
         tasks,
         this::announce,
         this::checkInactive);

@@ -43,8 +43,9 @@ import java.util.zip.CheckedOutputStream;
 
 /**
  * The file in which the elections of one state directory save the records of their jobs (design,
- * section 10 rule 9). It is read once, and then replaced as a whole, in the background. Any failure
- * causes one warning and nothing else, because no rule of safety relies on this file. Thread-safe.
+ * section 10 rule 9). It is read once, and then replaced as a whole, in the background. A failure
+ * causes only one warning, and a failed write is retried, because no rule of safety relies on this
+ * file. Thread-safe.
  *
  * <pre>
  * File     "E4JR"; version: int, 1; count: int; that many Sections; CRC-32C of all before: int
@@ -64,6 +65,8 @@ public final class SavedRecords {
 
   /** A write waits at least this long, so that it includes the other changes of the same moment. */
   private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
 
   /** Holds the file's content. {@code toString} names the file. */
   public interface Disk {
@@ -94,6 +97,12 @@ public final class SavedRecords {
   private volatile OptionalLong writtenNanos = OptionalLong.empty();
 
   private volatile boolean hasFile;
+
+  /**
+   * The part of the election that has started last. Its scheduler, which all elections share, times
+   * the retries.
+   */
+  private volatile RecordFile latest = RecordFile.NONE;
 
   /** Whether a warning was given since the last successful write. Confined to {@link #thread}. */
   private boolean isFailing;
@@ -129,13 +138,9 @@ public final class SavedRecords {
     }
   }
 
-  private void markFailing() {
-    isFailing = true;
-    intervalNanos.accumulateAndGet(OUTDATED, Math::min);
-  }
-
   private void warnOfIgnored(String reason) {
-    markFailing();
+    isFailing = true;
+    intervalNanos.set(OUTDATED);
     warnings.accept(
         "The records of jobs in '%s' are ignored, because %s. The member gets its records from the other members, and then replaces the file."
             .formatted(disk, reason));
@@ -191,6 +196,7 @@ public final class SavedRecords {
     return new RecordFile() {
       @Override
       public List<JobRecord> open(Supplier<Stream<JobRecord>> current) {
+        latest = this;
         Section saved = sections.put(group, new Section(identity, current));
         return saved == null ? List.of() : saved.records().get().toList();
       }
@@ -255,7 +261,8 @@ public final class SavedRecords {
             "The records of jobs cannot be saved in '%s' (%s). Jobs continue, but a restart of all members can lose or repeat a tick. Check the disk."
                 .formatted(disk, failure));
       }
-      markFailing();
+      isFailing = true;
+      latest.onChanged(RETRY_INTERVAL);
     }
   }
 }

@@ -85,7 +85,7 @@ final class TestWork {
             ElectionSettings.DEFAULTS::timing);
     DriverWorkHost host =
         new DriverWorkHost(
-            context, view, unusedTransport(), RecordFile.NONE, eligibility, events, () -> {});
+            context, view, unusedTransport(), RecordFile.NONE, 1, eligibility, events, () -> {});
     WorkHost counting =
         (WorkHost)
             Proxy.newProxyInstance(

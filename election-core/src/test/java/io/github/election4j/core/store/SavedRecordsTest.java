@@ -180,4 +180,19 @@ class SavedRecordsTest {
     assertEquals(1, warnings.size());
     assertEquals(List.of(REPORT), recordsOf("b"));
   }
+
+  @Test
+  @DisplayName("A failed write is retried within a minute, even if no record changes")
+  void retries() {
+    isFull = true;
+    open("b", IDENTITY).onChanged(SECOND);
+    timeline.runUntil(200 * Nanos.SECOND);
+    isFull = false;
+    timeline.runUntil(260 * Nanos.SECOND);
+    assertEquals(List.of(REPORT), recordsOf("b"));
+
+    timeline.runUntil(600 * Nanos.SECOND);
+    assertEquals(1, writes);
+    assertEquals(1, warnings.size());
+  }
 }

@@ -39,8 +39,8 @@ import java.util.TreeSet;
 /**
  * The replication of the records alone, among five members whose voters and leader change much
  * faster than in a {@link JobStory}. A model replaces the election and keeps Raft's guarantees: a
- * majority of the voters has the new term, and the voters change one at a time. A request that is
- * under way is lost when its receiver restarts, as on a connection.
+ * majority of the voters has the new term, and the voters change one at a time. Old requests can
+ * reach a restarted member, as from a broker.
  *
  * <p>The run checks what the timetable relies on (design, section 10 rules 2 and 3): a leader that
  * is certain has every record that an earlier leader has committed, and only the leader itself
@@ -53,6 +53,9 @@ public final class RecordsRun implements Run {
   /** A write that waits for a majority at {@code position}. */
   private record Write(RecordLeader leader, long position, JobRecord record) {}
 
+  private record Sent(String sender, RecordCall call) {}
+
+  private final List<Sent> sent = new ArrayList<>();
   private final Timeline timeline = new Timeline();
   private final Random random;
   private final int maxBatchBytes;
@@ -65,6 +68,7 @@ public final class RecordsRun implements Run {
   private long term;
   private String leader = "a";
   private int certainReads;
+  private long starts;
 
   public RecordsRun(long seed) {
     random = new Random(new SplittableRandom(seed).nextLong());
@@ -94,6 +98,7 @@ public final class RecordsRun implements Run {
         case 7 -> unreachable.remove(id);
         case 8 -> processes.get(id).flush();
         case 9, 10 -> sendHeartbeat(id);
+        case 11 -> replay(id);
         default -> processes.values().forEach(Node::write);
       }
       processes.values().forEach(Node::poll);
@@ -155,6 +160,22 @@ public final class RecordsRun implements Run {
     Members old = processes.get(id).view;
     processes.put(id, new Node(new Members(id, old.term(), Optional.empty(), old.configuration())));
     processes.values().forEach(process -> process.replication.onPeerRestarted(id));
+    if (random.nextBoolean()) {
+      sendHeartbeat(id);
+      replay(id);
+    }
+  }
+
+  /** Delivers the requests to a member again, apart from the latest few. */
+  private void replay(String id) {
+    sent.stream()
+        .limit(Math.max(0, sent.size() - random.nextInt(12)))
+        .filter(
+            old ->
+                old.call.peer().equals(id)
+                    && old.call.request().term() == processes.get(id).view.term())
+        .toList()
+        .forEach(old -> processes.get(id).answer(old.sender, old.call.request()));
   }
 
   private void afterDelay(Runnable arrival) {
@@ -169,7 +190,7 @@ public final class RecordsRun implements Run {
 
   private final class Node {
     private final RecordStore store = new RecordStore(name -> true, maxBatchBytes);
-    private final Replication replication = new Replication(store, new LegacyMembers());
+    private final Replication replication = new Replication(store, new LegacyMembers(), ++starts);
     private Members view;
 
     /** The records as this leader has last read or written them, in {@link #readTerm}. */
@@ -271,10 +292,11 @@ public final class RecordsRun implements Run {
     }
 
     private void send(RecordCall call) {
-      Node peer = processes.get(call.peer());
+      sent.add(new Sent(view.self(), call));
       afterDelay(
           () -> {
-            Optional<RecordMessage> reply = peer.answer(view.self(), call.request());
+            Optional<RecordMessage> reply =
+                processes.get(call.peer()).answer(view.self(), call.request());
             afterDelay(
                 () -> {
                   reply.ifPresentOrElse(
