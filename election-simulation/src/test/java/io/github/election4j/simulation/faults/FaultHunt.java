@@ -42,7 +42,14 @@ final class FaultHunt {
   }
 
   static int maxSeed(Mutant mutant) {
-    return Integer.getInteger("simulation.search", mutant.ground() == Ground.BYTES ? 5_000 : 1_500);
+    int usual =
+        switch (mutant.ground()) {
+          case BYTES -> 5_000;
+          // CI runs only these seeds, so a later seed would not notice the fault in a real change.
+          case JOBS -> 200;
+          default -> 1_500;
+        };
+    return Integer.getInteger("simulation.search", usual);
   }
 
   /** The faults whose recorded seed a new hunt would not reach. */

@@ -9,6 +9,7 @@ import static io.github.election4j.core.testkit.Nanos.SECOND;
 import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 import static io.github.election4j.simulation.jobs.JobTimes.RECORD_NANOS;
 
+import io.github.election4j.internal.schedule.JobEvent.Kind;
 import io.github.election4j.simulation.jobs.JobPlan.Job;
 import io.github.election4j.simulation.jobs.JobProcess.JobThread;
 import java.util.ArrayList;
@@ -22,8 +23,9 @@ import java.util.stream.Stream;
 /**
  * The cases in which the promise does not hold. Each is a row of the manual's {@code jobs.md}, and
  * no other class excuses a lost or repeated tick. {@link TickPromise} asks only after it has found
- * the promise broken, so the counts show how often each case matters. Names that end in {@code At}
- * are true times, and ticks are wall times.
+ * the promise broken, so the counts show how often each case matters. A case applies only if the
+ * facts of the simulator show it, and never because the product has logged it. Names that end in
+ * {@code At} are true times, and ticks are wall times.
  */
 final class Excuses {
 
@@ -169,9 +171,17 @@ final class Excuses {
   /** Whether {@code atLeastOnceWithin} may repeat a run that has returned or thrown. */
   boolean allowRepetitionOf(JobThread finished, JobThread run) {
     return apply(
-            Excuse.END_NOT_REPORTED, run.job, run.scheduledNanos, !finished.isKnownToHaveEnded())
+            Excuse.END_NOT_REPORTED,
+            run.job,
+            run.scheduledNanos,
+            !finished.isKnownToHaveEnded() && wasReportedAsUnfinished(finished))
         || (!isSaved(finished) && allowUnreported(finished))
         || allowAnything(run.job, run.scheduledNanos);
+  }
+
+  private boolean wasReportedAsUnfinished(JobThread run) {
+    return history.wasReported(run.job, run.scheduledNanos, Kind.UNFINISHED)
+        || history.wasWarnedOf(run.job, run.scheduledNanos);
   }
 
   /** Whether every member has had the time to save the end of a run. */
@@ -179,6 +189,7 @@ final class Excuses {
     long savedAt = run.endedAt + SAVE_NANOS;
     return history.diskOf(run.process().id).isPresent()
         && !history.plan.hasLegacyMembers()
+        && history.oldFileAt < run.startedAt
         && savedAt < run.tenure.endedAt
         && history.wasCalmBetween(run.startedAt, savedAt)
         && history.processes().stream()
@@ -189,19 +200,41 @@ final class Excuses {
   /** Whether the next leaders may not know how a run has ended. */
   boolean allowUnreported(JobThread run) {
     return apply(Excuse.FEW_REMEMBER, run.job, run.scheduledNanos, lossesSince(run.startedAt) > 0)
-        || apply(Excuse.NO_RECORDS, run.job, run.scheduledNanos, history.plan.hasLegacyMembers())
+        || apply(
+            Excuse.NO_RECORDS,
+            run.job,
+            run.scheduledNanos,
+            history.hadLegacyMemberSince(run.startedAt))
         || allowAnything(run.job, run.scheduledNanos);
   }
 
   /** Whether a tick that has not finished may stay so, without a warning that gives it up. */
   boolean allowNoRepetition(JobThread run) {
     return allowAnything(run.job, run.scheduledNanos)
-        || apply(Excuse.NO_RECORDS, run.job, run.scheduledNanos, history.plan.hasLegacyMembers())
         || apply(Excuse.LEADER_LACKS_JOB, run.job, run.scheduledNanos, hadOtherSchedule(run.job));
   }
 
-  /** Whether a leader may be in doubt: a fault has come since a leader last planned the job. */
+  /**
+   * Whether a leader may be in doubt about a tick: the tick is from before a leadership at whose
+   * start too few voters remembered.
+   */
   boolean allowDoubt(Job job, long tick) {
+    List<JobTenure> later =
+        history
+            .tenures()
+            .filter(tenure -> tick <= tenure.process.latestWallOf(tenure.gainedAt))
+            .toList();
+    return apply(
+            Excuse.FEW_REMEMBER,
+            job,
+            tick,
+            hadFaultSincePlanned(job)
+                && later.stream().anyMatch(each -> !each.process.memory.hadMajorityIn(each.term)))
+        || apply(Excuse.NO_RECORDS, job, tick, !later.isEmpty() && history.hadLegacyMemberSince(0));
+  }
+
+  /** Orderly restarts pass the records on, however few voters have had the time to receive them. */
+  private boolean hadFaultSincePlanned(Job job) {
     long writtenAt =
         history
             .tenures()
@@ -210,11 +243,14 @@ final class Excuses {
             .mapToLong(tenure -> tenure.gainedAt)
             .max()
             .orElse(0);
-    return apply(Excuse.FEW_REMEMBER, job, tick, !history.wasCalmBetween(writtenAt, NEVER))
-        || apply(Excuse.NO_RECORDS, job, tick, history.plan.hasLegacyMembers());
+    return !history.wasCalmBetween(writtenAt, NEVER);
   }
 
-  private long lossesSince(long at) {
+  boolean hadClockSetBack() {
+    return !shownTwice.isEmpty();
+  }
+
+  long lossesSince(long at) {
     return losses.stream().filter(loss -> loss.at >= at).count();
   }
 
@@ -236,14 +272,22 @@ final class Excuses {
         tenure ->
             possessions.stream().noneMatch(each -> each.overlaps(tenure))
                 && tick > tenure.process.latestWallOf(lastLedWith(job, tenure.gainedAt))
-                && hadTimeToWrite(
-                    tenure,
-                    Math.max(
-                        tenure.gainedAt + REGISTRATION_NANOS, tenure.process.latestTimeOf(tick)))
+                && (hadTimeToWrite(
+                        tenure,
+                        Math.max(
+                            tenure.gainedAt + REGISTRATION_NANOS,
+                            tenure.process.latestTimeOf(tick)))
+                    || hasHandedOverAfter(tenure, tick))
                 && lossesSince(tenure.gainedAt) == 0;
     return allowAnything(job, tick)
         || apply(
             Excuse.LEADER_LACKS_JOB, job, tick, existed && history.tenures().noneMatch(hasNoticed));
+  }
+
+  private boolean hasHandedOverAfter(JobTenure tenure, long tick) {
+    return tenure.released
+        && tenure.process.latestTimeOf(tick) < tenure.handOverAt
+        && history.wasCalmBetween(tenure.gainedAt, tenure.endedAt);
   }
 
   private long lastLedWith(Job job, long beforeAt) {
@@ -321,7 +365,7 @@ final class Excuses {
                                 && each.overlaps(tenure)));
   }
 
-  private boolean hadOtherSchedule(Job job) {
+  boolean hadOtherSchedule(Job job) {
     return withOtherSchedule(job).findAny().isPresent();
   }
 

@@ -20,17 +20,21 @@ import io.github.election4j.simulation.jobs.JobPlan.Job;
 import io.github.election4j.simulation.messages.Cluster;
 import io.github.election4j.simulation.messages.ClusterPlan;
 import io.github.election4j.simulation.messages.InvariantChecker;
+import io.github.election4j.simulation.messages.Messenger;
 import io.github.election4j.simulation.messages.Messenger.OutgoingCall;
 import io.github.election4j.simulation.messages.SettingsPlan;
 import io.github.election4j.simulation.messages.SimulatedNetwork;
 import io.github.election4j.simulation.messages.SimulatedNode;
 import io.github.election4j.simulation.messages.SimulationPlan;
 import io.github.election4j.simulation.messages.Watch;
+import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Sender;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -50,6 +54,9 @@ final class JobCluster extends Cluster {
   private final JobHistory history;
   private final InvariantChecker checker;
   private final SplittableRandom random;
+
+  /** The latest heartbeat that has reached each node, by its index. */
+  private final Map<Integer, PeerRequest> heartbeats = new HashMap<>();
 
   private boolean powerIsLost;
   private int clockSettings;
@@ -113,6 +120,14 @@ final class JobCluster extends Cluster {
     return !powerIsLost;
   }
 
+  @Override
+  public SimulatedNode reached(OutgoingCall call) {
+    if (call.request() instanceof PeerRequest.Heartbeat) {
+      heartbeats.put(call.peer(), call.request());
+    }
+    return super.reached(call);
+  }
+
   /** The operating system closes the connections of a process. */
   @Override
   public void ended(SimulatedNode ended, Sender process) {
@@ -139,6 +154,8 @@ final class JobCluster extends Cluster {
               this::crashRepeatedly,
               this::crashBesideLaggard,
               this::crashBesideLaggard,
+              this::crashAndReplay,
+              this::crashAndLoseRead,
               this::crashAll,
               this::losePower,
               this::freeze,
@@ -154,11 +171,11 @@ final class JobCluster extends Cluster {
   }
 
   void playCrashes() {
-    playSteps(
-        Stream.<Consumer<SimulatedNode>>of(
-                this::crash, this::crashRepeatedly, this::crashAll, this::freeze)
-            .<Consumer<SimulatedNode>>map(fault -> leader -> suffer(fault, leaderAfterPause()))
-            .toList());
+    List<Consumer<SimulatedNode>> steps = new ArrayList<>(List.of(this::resignRepeatedly));
+    Stream.<Consumer<SimulatedNode>>of(
+            this::crash, this::crashRepeatedly, this::crashAll, this::freeze)
+        .forEach(fault -> steps.add(leader -> suffer(fault, leaderAfterPause())));
+    playSteps(steps);
   }
 
   /** Moves a fault from the tick into the run, or behind the run. */
@@ -228,6 +245,15 @@ final class JobCluster extends Cluster {
   private void resign(SimulatedNode leader) {
     leader.deliver(new Input.ResignRequested(Optional.empty()));
     pass(SECOND / 2);
+  }
+
+  /** Interrupts one tick more often than it may crash. */
+  private void resignRepeatedly(SimulatedNode first) {
+    for (int count = 0; count < 4; count++) {
+      leader();
+      pass(SECOND / 4);
+      resign(leader());
+    }
   }
 
   private void transfer(SimulatedNode leader) {
@@ -316,6 +342,50 @@ final class JobCluster extends Cluster {
     pass(random.nextLong(2 * SECOND, 7 * SECOND));
     informed.forEach(node -> network().reconnect(node.index()));
     network().heal();
+  }
+
+  /**
+   * Half of the followers miss some claims. The other half restarts with the leader, and a broker
+   * gives it an old heartbeat, and the envelopes from before those claims.
+   */
+  private void crashAndReplay(SimulatedNode leader) {
+    List<SimulatedNode> followers = followersOf(leader);
+    List<SimulatedNode> laggards = followers.subList(0, followers.size() / 2);
+    long deafAt = timeline().now();
+    laggards.forEach(node -> jobsOf(node).envelopes().isDeaf = true);
+    approachTick();
+    pass(random.nextLong(SECOND));
+    leader.crash();
+    for (SimulatedNode node : followers.subList(laggards.size(), followers.size())) {
+      node.crash();
+      node.start();
+      pass(20 * MILLISECOND);
+      PeerRequest old = heartbeats.get(node.index());
+      messenger()
+          .ask(
+              node,
+              old,
+              Messenger.origin("broker", old.header().sender().id(), false),
+              reply -> {});
+      pass(20 * MILLISECOND);
+      jobsOf(node).platform.run(() -> jobsOf(node).envelopes().replayUntil(deafAt));
+    }
+    history.onFewRemember(laggards.stream().map(JobCluster::jobsOf).toList());
+    laggards.forEach(node -> jobsOf(node).envelopes().isDeaf = false);
+    pass(random.nextLong(4 * SECOND));
+    leader.start();
+  }
+
+  /**
+   * The leader is back before the election, and the next leader's first read of one member is lost.
+   */
+  private void crashAndLoseRead(SimulatedNode leader) {
+    leader.crash();
+    leader.start();
+    nodes().forEach(node -> jobsOf(node).envelopes().readsToLose = 1);
+    pass(SECOND);
+    leader();
+    nodes().forEach(node -> jobsOf(node).envelopes().readsToLose = 0);
   }
 
   private void crashAll(SimulatedNode leader) {

@@ -73,6 +73,9 @@ public final class JobHistory {
   /** By the ids of the members. Empty unless they have state directories. */
   private final Map<String, SimulatedRecordsDisk> disks = new HashMap<>();
 
+  /** When a member last returned with an old file. */
+  long oldFileAt = -1;
+
   private long faultBeganWall;
   private long digest;
 
@@ -113,6 +116,16 @@ public final class JobHistory {
 
   void addDisk(String id) {
     disks.put(id, new SimulatedRecordsDisk());
+  }
+
+  void restoreOldFile(String id) {
+    diskOf(id)
+        .ifPresent(
+            disk -> {
+              note(id, "returns with an old file");
+              disk.restoreOld(random);
+              oldFileAt = timeline.now();
+            });
   }
 
   Optional<SimulatedRecordsDisk> diskOf(String id) {
@@ -276,6 +289,18 @@ public final class JobHistory {
     return disturbances.stream().noneMatch(times -> times[0] <= untilAt && times[1] >= fromAt);
   }
 
+  /** Whether a recovery between two times was followed by {@code nanos} without a fault. */
+  boolean hadCalmOf(long nanos, long fromAt, long untilAt) {
+    return disturbances.stream()
+        .map(times -> times[1])
+        .anyMatch(at -> at >= fromAt && at < untilAt - nanos && wasCalmBetween(at + 1, at + nanos));
+  }
+
+  /** Whether a process that keeps no records has run at or after a time. */
+  boolean hadLegacyMemberSince(long at) {
+    return processes.stream().anyMatch(each -> each.envelopes().isLegacy && each.endedAt >= at);
+  }
+
   boolean wasReported(Job job, long tick, JobEvent.Kind kind) {
     return logged.stream()
         .map(Logged::event)
@@ -296,9 +321,16 @@ public final class JobHistory {
                 switch (each.event.kind()) {
                   case SKIPPED_IN_DOUBT, RUN_IN_DOUBT, LEFT_TO_LEGACY_MEMBER ->
                       JobPlan.nanosOf(each.event.tick()) <= tick;
-                  case WRONG_CLOCK -> tick > each.wallNanos - job.ticks().periodNanos();
+
                   default -> false;
                 });
+  }
+
+  boolean wasWarnedOfClock(Job job) {
+    return logged.stream()
+        .map(Logged::event)
+        .anyMatch(
+            event -> event.kind() == JobEvent.Kind.WRONG_CLOCK && event.job().equals(job.name()));
   }
 
   // ---- the report

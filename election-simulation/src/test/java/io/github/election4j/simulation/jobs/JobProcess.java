@@ -8,6 +8,7 @@ import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 import static io.github.election4j.core.testkit.Nanos.SECOND;
 import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 
+import io.github.election4j.JobStatus;
 import io.github.election4j.Leadership;
 import io.github.election4j.Registration;
 import io.github.election4j.Role;
@@ -64,6 +65,7 @@ public final class JobProcess implements TaskLauncher {
   final List<JobTenure> tenures = new ArrayList<>();
   final List<Possession> possessions = new ArrayList<>();
 
+  final RecordMemory memory = new RecordMemory(this);
   long endedAt = NEVER;
 
   /** This process certainly has the records as they were at this time. */
@@ -112,6 +114,9 @@ public final class JobProcess implements TaskLauncher {
 
   /** Reads what earlier processes of this member have saved. */
   public RecordFile openRecords(Scheduler scheduler) {
+    if (random.nextInt(6) == 0) {
+      history.restoreOldFile(id);
+    }
     saved =
         history
             .diskOf(id)
@@ -139,7 +144,8 @@ public final class JobProcess implements TaskLauncher {
           } else if (method.getName().equals("onWorkLog") && arguments[0] == WorkHost.Level.ERROR) {
             Optional<?> cause = (Optional<?>) arguments[4];
             require(
-                cause.orElse(null) instanceof IOException,
+                cause.orElse(null) instanceof IOException
+                    || cause.orElse(null) instanceof OutOfMemoryError,
                 Invariant.NODE_FAILS_FOR_A_REASON,
                 "the log",
                 "has an error that no job has caused: " + cause);
@@ -168,6 +174,10 @@ public final class JobProcess implements TaskLauncher {
     history.note(id, envelopes.isLegacy ? "starts as a legacy member" : "starts");
     Registration unusedWatch = wired.view().watch(this::onPublished);
     deployed.forEach(this::schedule);
+    if (random.nextBoolean()) {
+      platform.runAfter(
+          random.nextLong(2 * SECOND), () -> envelopes.replayUntil(random.nextLong(startedAt + 1)));
+    }
     if (history.plan.runsByHand()) {
       callLater(0);
     }
@@ -295,6 +305,14 @@ public final class JobProcess implements TaskLauncher {
     };
   }
 
+  long term() {
+    return wired.view().current().term();
+  }
+
+  Configuration members() {
+    return members;
+  }
+
   long now() {
     return history.timeline.now();
   }
@@ -394,6 +412,9 @@ public final class JobProcess implements TaskLauncher {
       members = view.cluster().configuration();
       membersChangedAt = now();
     }
+    if (view.role() == Role.LEADER) {
+      memory.onLeading(view.term(), members);
+    }
     tenure().filter(tenure -> !isExclusive(tenure.term)).ifPresent(this::onLeaseEnded);
     boolean gained = !tenures.isEmpty() && tenures.getLast().term == view.term();
     if (view.holdsLease(view.term()) && !gained) {
@@ -479,6 +500,7 @@ public final class JobProcess implements TaskLauncher {
           .filter(other -> other.isAlive() && members.names(other.id))
           .forEach(
               other -> {
+                other.memory.onComplete(members);
                 other.hasRecordsOfAt = now() - VIEW_LAG_NANOS + JobTimes.RECORD_NANOS;
                 other.promise.checkView(other.wired.driver().work().jobs(), now() - VIEW_LAG_NANOS);
               });
@@ -506,6 +528,7 @@ public final class JobProcess implements TaskLauncher {
     long scheduledNanos;
     boolean hasSucceeded;
     boolean wasCancelled;
+    boolean hasThread = true;
     private Optional<CallTrigger.Call> handCall = Optional.empty();
     private boolean cut;
 
@@ -521,8 +544,27 @@ public final class JobProcess implements TaskLauncher {
 
     @Override
     public void start() {
+      if (mayLackThread() && random.nextInt(4) == 0) {
+        onStarted(tenure.term, job.ticks().latest(wallNanos()));
+        history.note(id, "has no thread for " + this);
+        hasThread = false;
+        cut = true;
+        endedAt = now();
+        throw new OutOfMemoryError("unable to create a thread");
+      }
       call(new Body(run -> onStarted(run.term(), JobPlan.nanosOf(run.scheduledTime())), false));
       endLater();
+    }
+
+    /**
+     * A run without a thread cannot report its tick, so only a run whose tick is obvious gets none.
+     */
+    private boolean mayLackThread() {
+      return job.windowNanos() > 0
+          && job.ticks().periodNanos() > 10 * SECOND
+          && job.runNanos() < 3 * SECOND
+          && job.schedule().initialDelay().isZero()
+          && leadsSteadily();
     }
 
     void startByHand(CallTrigger.Call begun) {
@@ -636,9 +678,27 @@ public final class JobProcess implements TaskLauncher {
 
     /** Whether it has finished, and its leader has had the time and the network to say so. */
     boolean isKnownToHaveEnded() {
+      return hasFinished() && hadTimeToReport();
+    }
+
+    /** Whether it has ended within its leadership, which has then had a moment without a fault. */
+    boolean hadTimeToReport() {
       long reportNanos = job.hasTicks() ? JobTimes.RECORD_NANOS : VIEW_LAG_NANOS;
-      return hasFinished()
-          && history.wasCalmBetween(endedAt, Math.min(endedAt + reportNanos, tenure.endedAt));
+      return endedAt != NEVER
+          && endedAt <= tenure.endedAt
+          && (history.wasCalmBetween(endedAt, Math.min(endedAt + reportNanos, tenure.endedAt))
+              || history.hadCalmOf(reportNanos, endedAt, Math.min(now(), tenure.endedAt)));
+    }
+
+    /** The outcome by the manual's table, once the run has ended or crashed. */
+    JobStatus.Outcome outcome() {
+      if (endedAt == NEVER) {
+        return JobStatus.Outcome.UNKNOWN;
+      }
+      if (cut) {
+        return JobStatus.Outcome.INTERRUPTED;
+      }
+      return hasSucceeded ? JobStatus.Outcome.SUCCEEDED : JobStatus.Outcome.FAILED;
     }
 
     long durationNanos() {

@@ -5,6 +5,7 @@
 package io.github.election4j.simulation.jobs;
 
 import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
+import static io.github.election4j.core.testkit.Nanos.SECOND;
 import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 
 import io.github.election4j.core.testkit.Invariant;
@@ -42,7 +43,18 @@ final class JobTimes {
   }
 
   private long idleAt(Job job) {
-    return Math.max(readyAt(job), process.lastRunOf(job).map(last -> last.endedAt).orElse(0L));
+    long endedAt = process.lastRunOf(job).map(last -> last.endedAt).orElse(0L);
+    return Math.max(readyAt(job), Math.max(endedAt, retryAt(job)));
+  }
+
+  /** A run that got no thread is repeated after a second. */
+  private long retryAt(Job job) {
+    return process.runsOf(job).reversed().stream()
+        .filter(run -> !run.byHand)
+        .findFirst()
+        .filter(run -> !run.hasThread)
+        .map(run -> run.endedAt + SECOND)
+        .orElse(0L);
   }
 
   // ---- at the start of a run
@@ -91,6 +103,20 @@ final class JobTimes {
   private void checkTick(JobThread run) {
     long tick = run.scheduledNanos;
     JobPlan.Ticks ticks = run.job.ticks();
+    boolean isRetry =
+        process
+            .lastRunOf(run.job)
+            .filter(
+                last ->
+                    !last.hasThread
+                        && last.tenure.equals(run.tenure)
+                        && last.possession.equals(run.possession))
+            .isPresent();
+    process.require(
+        !isRetry || process.now() >= retryAt(run.job) || !history.isCalm(),
+        Invariant.JOB_KEEPS_SCHEDULE,
+        run,
+        "is repeated at once, although the JVM had no thread");
     process.require(
         tick == ticks.latest(tick) && (tick <= process.wallNanos() || !history.isCalm()),
         Invariant.JOB_KEEPS_SCHEDULE,

@@ -77,6 +77,15 @@ public final class SimulatedEnvelopes implements Router.Receiver {
   /** While this is true, it answers no envelope, as when its worker is starved. */
   boolean isDeaf;
 
+  /** How many of its next reads the network loses. */
+  int readsToLose;
+
+  @SuppressWarnings("ArrayRecordComponent") // Arrivals are never compared.
+  private record Arrival(long at, byte[] request) {}
+
+  /** The envelopes that this process has received, which a broker may deliver again. */
+  private final List<Arrival> received = new ArrayList<>();
+
   SimulatedEnvelopes(JobProcess process, String id, boolean isLegacy) {
     router.tryAdd(GROUP, id, this);
     this.process = process;
@@ -104,20 +113,55 @@ public final class SimulatedEnvelopes implements Router.Receiver {
     Consumer<byte[]> answer = bytes -> back.accept(() -> complete(reply, call, bytes));
     process.platform.runAfter(
         timeout.toNanos(), () -> reply.completeExceptionally(new TimeoutException()));
+    if (message.kind() == Kind.READ) {
+      watchRead(peer, message.term(), reply);
+    }
+    if (message.kind() == Kind.READ && readsToLose > 0) {
+      readsToLose--;
+      return reply;
+    }
     route.there(
         () -> {
           Optional<JobProcess> callee = route.callee();
           if (callee.isPresent()) {
-            callee
-                .get()
-                .platform
-                .run(() -> callee.get().envelopes().receive(call.request(), answer));
+            callee.get().platform.run(() -> deliver(callee.get(), message, call, answer));
           } else if (route.refuses()) {
             back.accept(
                 () -> reply.completeExceptionally(new ConnectException("Connection refused")));
           }
         });
     return reply;
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback only counts.
+  private void watchRead(String peer, long term, CompletableFuture<Envelope> reply) {
+    reply.whenComplete(
+        (answer, failure) -> process.memory.onReadEnded(term, peer, failure == null));
+  }
+
+  private void deliver(
+      JobProcess callee,
+      RecordMessage message,
+      Calls.Call<Envelope> call,
+      Consumer<byte[]> answer) {
+    if (message.kind() == Kind.READ) {
+      process.memory.onReadArrived(message.term(), callee);
+    }
+    callee.envelopes().received.add(new Arrival(process.now(), call.request()));
+    callee.envelopes().receive(call.request(), answer);
+  }
+
+  /**
+   * Delivers the envelopes again that earlier processes at this address have received until a true
+   * time.
+   */
+  void replayUntil(long at) {
+    process.history.note(process.id, "receives old envelopes again");
+    process.history.processes().stream()
+        .filter(earlier -> earlier.id.equals(process.id) && !earlier.equals(process))
+        .flatMap(earlier -> earlier.envelopes().received.stream())
+        .filter(old -> old.at <= at)
+        .forEach(old -> receive(old.request, reply -> {}));
   }
 
   public static int maxMessageBytes() {

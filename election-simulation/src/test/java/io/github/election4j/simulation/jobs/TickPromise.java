@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 /**
  * Checks the promise for one process: a tick starts at most once, and no tick or run is lost
  * without a warning. It knows the runs and the events of the log, and nothing of the records. Every
- * exception is in {@link Excuses}. Names that end in {@code At} are true times, and ticks are wall
- * times.
+ * exception is in {@link Excuses}. A warning never suffices alone: the simulator must know that its
+ * reason is true. Names that end in {@code At} are true times, and ticks are wall times.
  */
 final class TickPromise {
 
@@ -64,6 +64,7 @@ final class TickPromise {
         laterThan(job, tick).allMatch(later -> excuses.allowStartAfter(later, run)),
         run,
         "starts after a later tick");
+    checkClockWarning(run);
     if (job.windowNanos() > 0) {
       checkRepetition(run, earlier);
       return;
@@ -81,6 +82,26 @@ final class TickPromise {
         run.possession.mayInclude(tick) || history.hadFault() || !followsOtherSchedule(job),
         run,
         "is from before its schedule was deployed");
+  }
+
+  /**
+   * A leader must warn if it overrides a record that is ahead by over a minute and by more than one
+   * tick.
+   */
+  private void checkClockWarning(JobThread run) {
+    long aheadWall = process.wallNanos() + Math.max(MINUTE, 2 * run.job.ticks().periodNanos());
+    history
+        .ticksOf(run.job)
+        .reduce((earlier, later) -> later)
+        .filter(
+            last ->
+                last.scheduledNanos > aheadWall
+                    && run.scheduledNanos <= process.wallNanos()
+                    && excuses.lossesSince(last.startedAt) == 0
+                    && !history.hadLegacyMemberSince(last.startedAt))
+        .ifPresent(
+            last ->
+                require(history.wasWarnedOfClock(run.job), run, "overrides a record in silence"));
   }
 
   private boolean followsOtherSchedule(Job job) {
@@ -122,19 +143,73 @@ final class TickPromise {
 
   // ---- when a leader has had time for everything that is due
 
-  /** The tick must have started. Without {@code atLeastOnceWithin}, a warning will do. */
+  /**
+   * The tick must have started, unless a warning has given a true reason, or an exception needs no
+   * warning.
+   */
   void checkMissedTick(Job job, long tick) {
     if (!startsOf(job, tick).isEmpty() || laterThan(job, tick).findAny().isPresent()) {
       return;
     }
     boolean isWarned =
         isWithinWindow(job, tick)
-            ? history.wasReported(job, tick, Kind.GIVEN_UP)
-            : history.wasReported(job, tick, Kind.UNFINISHED) || history.wasWarnedOf(job, tick);
+            ? wasGivenUp(job, tick)
+            : (history.wasReported(job, tick, Kind.UNFINISHED) && possibleCrashes(job, tick) > 0)
+                || wasDoubted(job, tick);
     require(
         isWarned || excuses.allowSilentLoss(job, tick),
         history.describe(job, tick),
         "has not started");
+  }
+
+  private boolean wasDoubted(Job job, long tick) {
+    return history.wasWarnedOf(job, tick) && excuses.allowDoubt(job, tick);
+  }
+
+  private boolean wasGivenUp(Job job, long tick) {
+    return history.wasReported(job, tick, Kind.GIVEN_UP) && mayGiveUp(job, tick);
+  }
+
+  private boolean mayGiveUp(Job job, long tick) {
+    return possibleCrashes(job, tick) >= MAX_CRASHES
+        || !isWithinWindow(job, tick)
+        || excuses.hadOtherSchedule(job)
+        || excuses.allowAnything(job, tick);
+  }
+
+  /**
+   * Counts the earlier leaderships that have started or claimed a tick, and may not have reported
+   * the end.
+   */
+  private long possibleCrashes(Job job, long tick) {
+    return history
+        .tenures()
+        .filter(tenure -> tenure.hasEnded() || !tenure.process.equals(process))
+        .filter(
+            tenure ->
+                history
+                    .runsNamed(job.name())
+                    .filter(run -> run.tenure.equals(tenure) && run.scheduledNanos == tick)
+                    .reduce((earlier, later) -> later)
+                    .map(
+                        last ->
+                            !last.hadTimeToReport()
+                                || excuses.lossesSince(last.startedAt) > 0
+                                || (!last.hasFinished() && mayHaveClaimed(tenure, job, tick)))
+                    .orElseGet(() -> mayHaveClaimed(tenure, job, tick)))
+        .count();
+  }
+
+  /**
+   * A leader that fails between its claim and the start leaves the same record as a crashed run.
+   */
+  private boolean mayHaveClaimed(JobTenure tenure, Job job, long tick) {
+    long endedAt = Math.min(tenure.endedAt, process.now());
+    return (!history.wasCalmBetween(endedAt, endedAt) || excuses.lossesSince(endedAt) > 0)
+        && tick <= tenure.process.latestWallOf(tenure.endedAt)
+        && history
+            .possessions()
+            .anyMatch(each -> each.job.name().equals(job.name()) && each.overlaps(tenure));
   }
 
   private boolean isWithinWindow(Job job, long tick) {
@@ -150,7 +225,7 @@ final class TickPromise {
         && laterThan(job, tick).findAny().isEmpty()) {
       require(
           starts.stream().anyMatch(JobThread::hasFinished)
-              || history.wasReported(job, tick, Kind.GIVEN_UP)
+              || wasGivenUp(job, tick)
               || excuses.allowNoRepetition(starts.getLast()),
           history.describe(job, tick),
           "is not repeated");
@@ -159,15 +234,18 @@ final class TickPromise {
 
   /**
    * The runs of earlier leaderships that have not finished must have been reported by now. The
-   * process that closes a registration reports that run itself.
+   * process that closes a registration, or has no thread for a run, reports that run itself.
    */
   void checkUnfinishedRuns(JobTenure tenure) {
     for (Job job : history.plan.jobs().stream().filter(Job::hasTicks).toList()) {
       for (JobThread run : history.ticksOf(job).toList()) {
-        if (!run.tenure.equals(tenure) && !run.hasFinished() && !run.wasCancelled) {
+        if (!run.tenure.equals(tenure)
+            && !run.hasFinished()
+            && !run.wasCancelled
+            && run.hasThread) {
           require(
               history.wasReported(job, run.scheduledNanos, Kind.UNFINISHED)
-                  || history.wasWarnedOf(job, run.scheduledNanos)
+                  || wasDoubted(job, run.scheduledNanos)
                   || excuses.allowUnreported(run),
               run,
               "has not finished, and no warning says so");
@@ -176,19 +254,20 @@ final class TickPromise {
     }
   }
 
-  /** A warning must be true, and only a fault can make a leader doubt. */
+  /** A warning must be true. */
   void checkEvent(Job job, Kind kind, long tick) {
     boolean hasCause =
         switch (kind) {
           case SKIPPED_IN_DOUBT, RUN_IN_DOUBT -> excuses.allowDoubt(job, tick);
-          case UNFINISHED, GIVEN_UP ->
-              history.hadFault()
-                  || history.plan.hasLegacyMembers()
+          case GIVEN_UP -> mayGiveUp(job, tick);
+          case UNFINISHED ->
+              possibleCrashes(job, tick) > 0
+                  || history.hadLegacyMemberSince(0)
                   || history
                       .runsNamed(job.name())
                       .anyMatch(run -> run.scheduledNanos == tick && !run.hasFinished());
-          case WRONG_CLOCK -> history.hadFault();
-          case LEFT_TO_LEGACY_MEMBER -> history.plan.hasLegacyMembers();
+          case WRONG_CLOCK -> excuses.hadClockSetBack();
+          case LEFT_TO_LEGACY_MEMBER -> history.hadLegacyMemberSince(0);
           case OTHER_SCHEDULE, DUE_BY_OTHER_SCHEDULE ->
               job.isChanged() || history.hadClockSetting();
           case LAPSED -> process.jobs().stream().noneMatch(own -> own.name().equals(job.name()));
@@ -211,6 +290,7 @@ final class TickPromise {
   /** Every member lists the last success of each job, at most two reports late. */
   void checkView(List<JobStatus> view, long knownAt) {
     for (Job job : process.jobs()) {
+      checkOutcome(job, view, knownAt);
       Optional<JobThread> success =
           history.runsOf(job).reversed().stream()
               .filter(run -> run.hasSucceeded && run.endedAt < knownAt && run.isKnownToHaveEnded())
@@ -235,5 +315,33 @@ final class TickPromise {
             "has succeeded, but is not listed");
       }
     }
+  }
+
+  /**
+   * A job whose latest run has ended or crashed has that run's outcome, unless a later leader may
+   * have made the outcome unknown.
+   */
+  private void checkOutcome(Job job, List<JobStatus> view, long knownAt) {
+    if (job.isChanged() || !job.hasTicks() || history.runsOf(job).isEmpty()) {
+      return;
+    }
+    JobThread last = history.runsOf(job).getLast();
+    Optional<JobStatus.Outcome> shown =
+        view.stream()
+            .filter(status -> status.name().equals(job.name()))
+            .findAny()
+            .flatMap(JobStatus::lastOutcome);
+    boolean isSettled =
+        last.hasCrashed() ? !last.byHand : last.endedAt < knownAt && last.hadTimeToReport();
+    boolean mayBeUnknown =
+        history.hadFault() && (last.tenure.hasEnded() || history.plan.closesRegistrations());
+    process.require(
+        !isSettled
+            || shown.equals(Optional.of(last.outcome()))
+            || (mayBeUnknown && shown.equals(Optional.of(JobStatus.Outcome.UNKNOWN)))
+            || excuses.allowUnreported(last),
+        Invariant.JOB_IS_ON_RECORD,
+        last,
+        "is listed as " + shown);
   }
 }
