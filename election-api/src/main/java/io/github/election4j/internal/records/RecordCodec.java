@@ -43,7 +43,8 @@ import java.util.Optional;
  * </pre>
  *
  * <p>A reply has no identity, and begins with the follower's incarnation instead. Previews 7 and 8
- * ignore that field. They send 0 there, and so never get the last field, which they would refuse.
+ * ignore that field. They send 0 there, so the leader omits the last field, which they would
+ * refuse.
  */
 public final class RecordCodec {
 

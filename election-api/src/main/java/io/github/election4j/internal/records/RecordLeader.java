@@ -441,7 +441,7 @@ public final class RecordLeader {
 
     /**
      * The incarnation in the latest reply, and so the process that {@link #held} describes. Empty
-     * until the peer has replied.
+     * unless the latest call got a reply.
      */
     private OptionalLong incarnation = OptionalLong.empty();
 
@@ -569,6 +569,8 @@ public final class RecordLeader {
     }
 
     private void fail(long nowNanos) {
+      // The peer may have been rolled back to a version that refuses a request with an incarnation.
+      incarnation = OptionalLong.empty();
       inFlight = false;
       failingSinceNanos = isFailing() ? failingSinceNanos : nowNanos;
       state = PeerState.FAILING;

@@ -568,4 +568,17 @@ class ReplicationTest {
     settle();
     assertTrue(b.flush());
   }
+
+  @Test
+  @DisplayName(
+      "After a failed call, a leader sends no incarnation, which a voter that was rolled back to"
+          + " preview 8 would refuse")
+  void rollback() {
+    lead("a").write(TestRecords.record("job"), true);
+    poll().getFirst().receiver().onFailure(nanos);
+    RecordMessage retry = poll().getFirst().request();
+
+    assertEquals(0, retry.incarnation());
+    assertEquals(RecordMessage.Memory.NONE, retry.memory());
+  }
 }
