@@ -64,7 +64,7 @@ final class Excuses {
     }
   }
 
-  /** Too few voters remembered. A surviving process or file had the records of {@code keptAt}. */
+  /** Too few voters remembered. A surviving process had the records of {@code keptAt}. */
   private record Loss(long at, long keptAt) {}
 
   private record Use(Excuse excuse, String job, long tick) {}
@@ -175,13 +175,30 @@ final class Excuses {
             run.job,
             run.scheduledNanos,
             !finished.isKnownToHaveEnded() && wasReportedAsUnfinished(finished))
-        || (!isSaved(finished) && allowUnreported(finished))
+        || allowUnreported(finished)
         || allowAnything(run.job, run.scheduledNanos);
   }
 
   private boolean wasReportedAsUnfinished(JobThread run) {
     return history.wasReported(run.job, run.scheduledNanos, Kind.UNFINISHED)
         || history.wasWarnedOf(run.job, run.scheduledNanos);
+  }
+
+  /** A loss of memory does not affect the end of a run that a surviving process or file has. */
+  private boolean mayBeForgotten(JobThread run) {
+    long knownAt = run.isKnownToHaveEnded() && run.job.hasTicks() ? run.endedAt : NEVER;
+    return losses.stream().anyMatch(loss -> loss.at >= run.startedAt && keptAt(loss) < knownAt);
+  }
+
+  /** The file is written as a whole, at the latest after each run of a job with a window. */
+  private long keptAt(Loss loss) {
+    return history.plan.jobs().stream()
+        .filter(job -> job.windowNanos() > 0)
+        .flatMap(history::ticksOf)
+        .filter(run -> run.endedAt > loss.keptAt && run.endedAt < loss.at && isSaved(run))
+        .mapToLong(run -> run.endedAt)
+        .max()
+        .orElse(loss.keptAt);
   }
 
   /** Whether every member has had the time to save the end of a run. */
@@ -199,7 +216,7 @@ final class Excuses {
 
   /** Whether the next leaders may not know how a run has ended. */
   boolean allowUnreported(JobThread run) {
-    return apply(Excuse.FEW_REMEMBER, run.job, run.scheduledNanos, lossesSince(run.startedAt) > 0)
+    return apply(Excuse.FEW_REMEMBER, run.job, run.scheduledNanos, mayBeForgotten(run))
         || apply(
             Excuse.NO_RECORDS,
             run.job,
@@ -281,7 +298,32 @@ final class Excuses {
                 && lossesSince(tenure.gainedAt) == 0;
     return allowAnything(job, tick)
         || apply(
-            Excuse.LEADER_LACKS_JOB, job, tick, existed && history.tenures().noneMatch(hasNoticed));
+            Excuse.LEADER_LACKS_JOB,
+            job,
+            tick,
+            existed
+                && history.tenures().noneMatch(hasNoticed)
+                && possessions.stream().noneMatch(each -> wasClosedByLeader(each, tick)));
+  }
+
+  /** Whether the last leader that had a job before a tick has recorded that it closed the job. */
+  private boolean wasClosedByLeader(Possession closed, long tick) {
+    return closed.untilAt != NEVER
+        && closed.process.latestWallOf(closed.untilAt) < tick
+        && lossesSince(closed.untilAt) == 0
+        && history
+            .possessionsOf(closed.job)
+            .allMatch(
+                each ->
+                    each.untilAt <= closed.untilAt
+                        || each.process.earliestWallOf(each.fromAt) > tick)
+        && closed.process.tenures.stream()
+            .anyMatch(
+                tenure ->
+                    history.wasCalmBetween(tenure.gainedAt, closed.untilAt)
+                        && tenure.gainedAt + RECORD_NANOS < closed.untilAt
+                        && closed.untilAt < tenure.handOverAt
+                        && hadTimeToWrite(tenure, closed.untilAt));
   }
 
   private boolean hasHandedOverAfter(JobTenure tenure, long tick) {
@@ -334,7 +376,9 @@ final class Excuses {
               && hadTimeToWrite(tenure, tenure.gainedAt);
       boolean isKept =
           losses.stream()
-              .allMatch(loss -> loss.at < tenure.gainedAt || loss.keptAt > tenure.gainedAt);
+              .allMatch(
+                  loss ->
+                      loss.at < tenure.gainedAt || keptAt(loss) > tenure.gainedAt + RECORD_NANOS);
       wasForgotten |= hasWritten && !isKept;
       // The record of this leader reached the later ones, so the job was not new to them.
       isBeforeRegistration &= !(hasWritten && isKept);

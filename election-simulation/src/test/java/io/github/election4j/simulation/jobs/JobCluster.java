@@ -171,11 +171,24 @@ final class JobCluster extends Cluster {
   }
 
   void playCrashes() {
-    List<Consumer<SimulatedNode>> steps = new ArrayList<>(List.of(this::resignRepeatedly));
-    Stream.<Consumer<SimulatedNode>>of(
-            this::crash, this::crashRepeatedly, this::crashAll, this::freeze)
-        .forEach(fault -> steps.add(leader -> suffer(fault, leaderAfterPause())));
-    playSteps(steps);
+    playSteps(
+        Stream.<Consumer<SimulatedNode>>of(
+                this::crash, this::crashRepeatedly, this::crashAll, this::freeze)
+            .<Consumer<SimulatedNode>>map(fault -> leader -> suffer(fault, leaderAfterPause()))
+            .toList());
+  }
+
+  /** The clocks are set last, because that excuses many ticks. */
+  void playHandOvers() {
+    playSteps(List.of(this::resignRepeatedly, this::switchOffForOneTick));
+    suffer(this::crashAroundResignation, leader());
+    suffer(leader -> setClocksAndCorrect(3_600 * SECOND), leader());
+    resign(leader());
+    pass(20 * SECOND);
+  }
+
+  void playResignations() {
+    playSteps(List.of(this::resign));
   }
 
   /** Moves a fault from the tick into the run, or behind the run. */
@@ -256,6 +269,28 @@ final class JobCluster extends Cluster {
     }
   }
 
+  /**
+   * Only followers close the job, as in a deployment. A leader without the job then leads for long,
+   * or hands over just after the tick.
+   */
+  private void switchOffForOneTick(SimulatedNode first) {
+    Job job = history.plan.jobs().getFirst();
+    boolean handsOver = random.nextBoolean();
+    long wall = history.wallNanos();
+    long tickAt = history.trueTimeOf(job.ticks().latest(wall) + 2 * job.ticks().periodNanos());
+    pass(tickAt - timeline().now() - (handsOver ? 3 : 9) * SECOND);
+    followersOf(first).forEach(node -> jobsOf(node).unschedule(job));
+    resign(first);
+    leader();
+    jobsOf(first).unschedule(job);
+    pass(Math.max(0, tickAt + SECOND / 2 - timeline().now()));
+    if (handsOver) {
+      resign(leader());
+      leader();
+    }
+    nodes().forEach(node -> jobsOf(node).scheduleIfDeployed(job));
+  }
+
   private void transfer(SimulatedNode leader) {
     leader.deliver(new Input.ResignRequested(Optional.of(anyOtherThan(leader).id())));
     pass(SECOND / 2);
@@ -309,6 +344,23 @@ final class JobCluster extends Cluster {
       leader.crash();
       leader.start();
     }
+  }
+
+  /** An interrupted run between the crashes of one tick must not reset their count. */
+  private void crashAroundResignation(SimulatedNode first) {
+    long period = history.plan.jobs().get(1).ticks().periodNanos();
+    pass(period - history.wallNanos() % period);
+    for (int step = 0; step < 4; step++) {
+      SimulatedNode leader = leader();
+      pass(SECOND / 4);
+      if (step == 2) {
+        resign(leader);
+      } else {
+        leader.crash();
+        leader.start();
+      }
+    }
+    pass(5 * SECOND);
   }
 
   /**
@@ -456,14 +508,22 @@ final class JobCluster extends Cluster {
       List<Long> millis = List.of(300L, 3_000L, 20_000L, 3_600_000L);
       long nanos = millis.get(random.nextInt(millis.size())) * MILLISECOND;
       long jumpNanos = random.nextBoolean() ? nanos : -nanos;
-      history.setClocks(jumpNanos);
-      pass(2 * SECOND);
+
       // Correcting a clock that was far ahead leaves records from the future. Two independent
       // settings would rarely do that.
       if (jumpNanos > 60 * SECOND && random.nextBoolean() && clockSettings++ < MAX_CLOCK_SETTINGS) {
-        history.setClocks(-jumpNanos);
+        setClocksAndCorrect(jumpNanos);
+      } else {
+        history.setClocks(jumpNanos);
         pass(2 * SECOND);
       }
     }
+  }
+
+  private void setClocksAndCorrect(long jumpNanos) {
+    history.setClocks(jumpNanos);
+    pass(2 * SECOND);
+    history.setClocks(-jumpNanos);
+    pass(2 * SECOND);
   }
 }

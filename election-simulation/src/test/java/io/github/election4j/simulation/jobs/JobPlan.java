@@ -219,6 +219,31 @@ record JobPlan(
         day, 0, 5 * MILLISECOND, 0, Long.MAX_VALUE, random.nextBoolean(), false, jobs);
   }
 
+  /**
+   * Jobs that delay no hand-over for long. The first job is rare and plain, and {@code job1}
+   * {@linkplain Job#asksForHandOver asks}.
+   */
+  static JobPlan ofShortRuns(RandomGenerator random, int legacyPercent) {
+    Shape rare = every(15 * SECOND, 10 * MILLISECOND);
+    Shape brief = every(20 * SECOND, legacyPercent > 0 ? MILLISECOND : SECOND);
+    Shape frequent = every(2 * SECOND, MILLISECOND);
+    List<Job> jobs =
+        List.of(
+            plain("job0", rare, rare.schedule()),
+            plain("job1", brief, brief.schedule().atLeastOnceWithin(Duration.ofMinutes(10))),
+            plain("job2", frequent, frequent.schedule()));
+    boolean runsByHand = legacyPercent == 0 && random.nextBoolean();
+    return new JobPlan(
+        Day.WINTER,
+        50 * MILLISECOND,
+        5 * MILLISECOND,
+        legacyPercent,
+        Long.MAX_VALUE,
+        runsByHand,
+        false,
+        jobs);
+  }
+
   private static Job plain(String name, Shape shape, Schedule schedule) {
     return new Job(name, schedule, shape.ticks(), shape.runNanos(), Habit.PLAIN, Versions.BOTH);
   }

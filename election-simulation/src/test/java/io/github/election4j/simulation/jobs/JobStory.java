@@ -33,21 +33,46 @@ public final class JobStory implements Run {
   final JobHistory history;
 
   private final long seed;
+  private final Aim aim;
   private final boolean crashes;
   private final SplittableRandom random;
 
   public JobStory(long seed) {
     this.seed = seed;
     random = new SplittableRandom(seed);
-    crashes = random.nextBoolean();
+    aim = Aim.of(seed);
+    crashes = random.nextBoolean() || aim == Aim.TWO_REPLICAS;
     JobPlan plan =
-        aimsAtRepetitions() ? JobPlan.ofRepetitions(random) : JobPlan.draw(random, seed % 2 != 0);
+        switch (aim) {
+          case REPETITIONS -> JobPlan.ofRepetitions(random);
+          case HAND_OVERS, TWO_REPLICAS -> JobPlan.ofShortRuns(random, 0);
+          case LEGACY_MEMBERS -> JobPlan.ofShortRuns(random, 100);
+          case NONE -> JobPlan.draw(random, seed % 2 != 0);
+        };
     history = new JobHistory(plan, new Timeline(), random.split());
   }
 
-  /** Random plans rarely crash one run three times, or all members just after a run. */
-  private boolean aimsAtRepetitions() {
-    return seed % 16 == 13;
+  /** Situations that random stories reach too rarely for the seeds of CI. */
+  private enum Aim {
+    /** One run crashes three times, or all members crash just after a run. */
+    REPETITIONS,
+    /** Hand-overs follow each other within one tick, or pass a leader that lacks a job. */
+    HAND_OVERS,
+    /** A hand-over between legacy members begins close to a tick. */
+    LEGACY_MEMBERS,
+    /** Only a member without a vote survives with the records. */
+    TWO_REPLICAS,
+    NONE;
+
+    static Aim of(long seed) {
+      return switch ((int) (seed % 32)) {
+        case 13, 29 -> REPETITIONS;
+        case 11, 27 -> HAND_OVERS;
+        case 31 -> LEGACY_MEMBERS;
+        case 30 -> TWO_REPLICAS;
+        default -> NONE;
+      };
+    }
   }
 
   @Override
@@ -61,7 +86,13 @@ public final class JobStory implements Run {
       new ReplicaRun(replicaPlan(), seed, timeline(), Optional.of(history)).play(this::roll);
     } else {
       JobCluster cluster = new JobCluster(history, seed, random);
-      ReplicaRun.runSilently(aimsAtRepetitions() ? cluster::playCrashes : cluster::play);
+      ReplicaRun.runSilently(
+          switch (aim) {
+            case REPETITIONS -> cluster::playCrashes;
+            case HAND_OVERS -> cluster::playHandOvers;
+            case LEGACY_MEMBERS -> cluster::playResignations;
+            case TWO_REPLICAS, NONE -> cluster::play;
+          });
     }
   }
 
@@ -98,10 +129,10 @@ public final class JobStory implements Run {
 
   private void roll(Application application) {
 
-    application.pods.scale(random.nextInt(1, 5));
+    application.pods.scale(aim == Aim.TWO_REPLICAS ? 2 : random.nextInt(1, 5));
     awaitMembers(application);
     for (int roll = 0; roll < ROLLS; roll++) {
-      if (crashes && random.nextInt(3) > 0) {
+      if (aim == Aim.TWO_REPLICAS || (crashes && random.nextInt(3) > 0)) {
         crash(application);
         continue;
       }

@@ -99,6 +99,7 @@ public final class RecordsRun implements Run {
         case 8 -> processes.get(id).flush();
         case 9, 10 -> sendHeartbeat(id);
         case 11 -> replay(id);
+        case 12 -> elect(leader);
         default -> processes.values().forEach(Node::write);
       }
       processes.values().forEach(Node::poll);

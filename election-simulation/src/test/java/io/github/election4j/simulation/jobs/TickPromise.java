@@ -116,6 +116,16 @@ final class TickPromise {
 
   private void checkRepetition(JobThread run, List<JobThread> earlier) {
     if (earlier.isEmpty()) {
+      long deployedWall =
+          history
+              .possessionsOf(run.job)
+              .mapToLong(each -> each.process.earliestWallOf(each.fromAt))
+              .min()
+              .orElseThrow();
+      require(
+          deployedWall - run.scheduledNanos < run.job.windowNanos(),
+          run,
+          "was too old when the job was deployed");
       return;
     }
     require(
@@ -270,7 +280,11 @@ final class TickPromise {
           case LEFT_TO_LEGACY_MEMBER -> history.hadLegacyMemberSince(0);
           case OTHER_SCHEDULE, DUE_BY_OTHER_SCHEDULE ->
               job.isChanged() || history.hadClockSetting();
-          case LAPSED -> process.jobs().stream().noneMatch(own -> own.name().equals(job.name()));
+          case LAPSED ->
+              process.jobs().stream().noneMatch(own -> own.name().equals(job.name()))
+                  && (process.tenures.getLast().isHandingOver()
+                      || process.now() - process.tenures.getLast().gainedAt
+                          >= Excuses.REGISTRATION_NANOS);
           case UNKNOWN_TO_LEADER ->
               history.hadFault()
                   || history
