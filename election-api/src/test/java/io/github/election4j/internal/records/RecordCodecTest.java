@@ -160,4 +160,39 @@ class RecordCodecTest {
     assertEquals(
         RecordCodec.sizeOf(record) - 4, RecordCodec.maxRecordsBytes(request.body().length));
   }
+
+  private static RecordMessage copyOf(JobRecord record) throws IOException {
+    return RecordCodec.decode(
+        RecordCodec.encode(
+            "a",
+            5,
+            new RecordMessage(
+                RecordMessage.Kind.APPEND, 7, 0, 1, MESSAGE.memory(), List.of(record), 0)));
+  }
+
+  @Test
+  @DisplayName(
+      "RecordCodec accepts each kind, and values at their limits, but refuses longer texts")
+  void limits() throws IOException {
+    for (RecordMessage.Kind kind : RecordMessage.Kind.values()) {
+      RecordMessage empty = RecordMessage.of(kind, 1, 2);
+      assertEquals(empty, RecordCodec.decode(RecordCodec.encode("a", 5, empty)));
+    }
+    JobRecord extreme =
+        JobRecord.of(
+            "x".repeat(256),
+            "y".repeat(96),
+            RecordCodec.clamp(Instant.MIN),
+            Optional.of(RecordCodec.clamp(Instant.MAX)));
+    assertEquals(List.of(extreme), copyOf(extreme).records());
+    assertEquals(608, RecordCodec.maxSizeOf(extreme.name(), extreme.schedule()));
+    for (JobRecord invalid :
+        List.of(
+            TestRecords.record("x".repeat(257)),
+            extreme.with("y".repeat(97), extreme.plan()),
+            extreme.started(
+                new JobRecord.Start(Instant.EPOCH, Instant.EPOCH, "no id", 1, false)))) {
+      assertThrows(IOException.class, () -> copyOf(invalid));
+    }
+  }
 }

@@ -5,8 +5,10 @@
 package io.github.election4j.internal.records;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
 import java.io.IOException;
 import java.time.Duration;
@@ -178,5 +180,36 @@ class RecordStoreTest {
     store.removeOutdated(8, Instant.EPOCH);
 
     assertEquals(List.of(), names());
+  }
+
+  @Test
+  @DisplayName("A record describes its runs, and keeps the last success after a failure")
+  void describesRuns() {
+    JobRecord.Start run = new JobRecord.Start(Instant.EPOCH, Instant.EPOCH, "b", 3, false);
+    JobRecord record =
+        TestRecords.full("job", 2, 0)
+            .ended(JobStatus.Outcome.FAILED, Optional.empty())
+            .started(run);
+
+    assertEquals(Optional.of(run), record.latestRun());
+    assertEquals(
+        "job 'job' (every PT1S), running since 1970-01-01T00:00:00Z on b, last outcome FAILED, last"
+            + " success 1970-01-01T00:00:02Z, next tick 1970-01-01T00:00:03Z",
+        record.toString());
+    JobRecord repeating = record.with("every PT1S, at least once within PT1S", record.plan());
+    assertFalse(repeating.isLeftOpen());
+    assertTrue(repeating.ended(JobStatus.Outcome.INTERRUPTED, Optional.empty()).isLeftOpen());
+  }
+
+  @Test
+  @DisplayName(
+      "A store knows whether a record after a position is from a later term, and ignores a"
+          + " duplicate")
+  void laterTerms() {
+    List.of(2, 5, 3, 3).forEach(term -> store.merge(TestRecords.full("job" + term, term, 1)));
+
+    assertEquals(3, store.position());
+    assertTrue(store.hasLaterTerm(1, 4) && store.hasLaterTerm(2, 2) && store.hasLaterTerm(1, 1));
+    assertFalse(store.hasLaterTerm(2, 3) || store.hasLaterTerm(0, 5) || store.hasLaterTerm(3, 0));
   }
 }

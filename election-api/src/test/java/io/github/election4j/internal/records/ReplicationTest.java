@@ -581,4 +581,90 @@ class ReplicationTest {
     assertEquals(0, retry.incarnation());
     assertEquals(RecordMessage.Memory.NONE, retry.memory());
   }
+
+  @Test
+  @DisplayName(
+      "The first leader of a cluster is not in doubt, even if a member has not started yet")
+  void firstLeader() {
+    unreachable.add("c");
+    members.get("a").onBootstrapping(1);
+
+    assertEquals(CERTAIN, lead("a").result());
+  }
+
+  private RecordMessage probe() {
+    return members
+        .get(leader)
+        .answer("b", RecordMessage.of(RecordMessage.Kind.PROBE, term, 0), update(leader));
+  }
+
+  @Test
+  @DisplayName(
+      "A probe makes a leader without jobs replicate, and gets the leader's position only while the"
+          + " leader plans jobs")
+  void answersProbes() {
+    term = 1;
+    leader = "a";
+    probe();
+    settle();
+    RecordLeader a = members.get("a").writer().orElseThrow();
+    assertEquals(RecordMessage.Kind.NOT_FOLLOWING, probe().kind());
+    a.recordDoubt(Instant.EPOCH);
+    a.write(TestRecords.record("job"), true);
+    assertEquals(RecordMessage.of(RecordMessage.Kind.PROBE, 1, 1), probe());
+    a.flush();
+    assertEquals(RecordMessage.Kind.NOT_FOLLOWING, probe().kind());
+  }
+
+  private long nanosUntilCall() {
+    return members.get(leader).poll(update(leader), nanos, this::deliver);
+  }
+
+  @Test
+  @DisplayName(
+      "A failing voter is called at growing intervals while a write waits for it, and otherwise"
+          + " once a second")
+  void backsOff() {
+    nanos = 100 * SECOND;
+    RecordLeader a = lead("a");
+    unreachable.addAll(List.of("b", "c"));
+    a.write(TestRecords.record("job"), true);
+    settle();
+    assertEquals(SECOND / 100, nanosUntilCall());
+    nanos += 4 * SECOND;
+    settle();
+    assertEquals(SECOND / 2, nanosUntilCall());
+
+    unreachable.remove("b");
+    members.get("a").onPeerRestarted("b");
+    settle();
+    assertEquals(SECOND, nanosUntilCall());
+  }
+
+  @Test
+  @DisplayName("A new leader waits a second for a voter that has not heard of its term")
+  void tooEarly() {
+    nanos = 100 * SECOND;
+    elect("a");
+    RecordMessage refusal = RecordMessage.of(RecordMessage.Kind.NOT_FOLLOWING, term, 0);
+    List<RecordCall> reads = poll();
+    deliver(reads.getFirst());
+    reads.getLast().receiver().onReply(refusal, nanos);
+    assertEquals(SECOND / 100, nanosUntilCall());
+    assertEquals(Optional.empty(), members.get("a").writer());
+
+    nanos += SECOND;
+    poll().getFirst().receiver().onReply(refusal, nanos);
+    update("a");
+    assertEquals(IN_DOUBT, members.get("a").writer().orElseThrow().result());
+  }
+
+  @Test
+  @DisplayName("A leader stops calling a member that was removed")
+  void removedPeer() {
+    lead("a");
+    configuration = TestRecords.voters(2, "a", "b");
+
+    assertEquals(List.of("b"), poll().stream().map(RecordCall::peer).toList());
+  }
 }

@@ -131,4 +131,28 @@ class JobNamesTest {
     RecordStore store = new RecordStore(names::contains, RecordCodec.MAX_RECORDS_BYTES);
     assertEquals(Optional.empty(), names.list(store, later, true).getFirst().nextTick());
   }
+
+  @Test
+  @DisplayName(
+      "A job is found by its name, and is listed with its first run after the initial delay")
+  void initialDelays() {
+    JobNames own = new JobNames(1_000, Instant.MIN, event -> {});
+    Now start = new Now(0, Instant.EPOCH);
+    Duration delay = Duration.ofSeconds(30);
+    JobState job =
+        own.add(
+            "a",
+            Schedule.every(Duration.ofSeconds(10)).withInitialDelay(delay),
+            start,
+            run -> true);
+    own.add("b", Schedule.fixedDelay(delay).withInitialDelay(delay), start, run -> true);
+
+    assertEquals(Optional.of(job), own.find("a"));
+    assertTrue(own.size() == 2 && own.contains("b") && !own.contains("c"));
+    assertEquals(
+        List.of(30L, 30L),
+        own.list(new RecordStore(name -> true, 1_000), start, true).stream()
+            .map(each -> each.nextTick().orElseThrow().getEpochSecond())
+            .toList());
+  }
 }

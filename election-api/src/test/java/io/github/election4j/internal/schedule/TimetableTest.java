@@ -22,16 +22,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,191 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * returned by the previous call has elapsed.
  */
 @DisplayName("Timetable")
-class TimetableTest {
-  private static final long MILLI = 1_000_000;
-  private static final long YEAR = Duration.ofDays(365).toMillis();
-
-  /**
-   * Starts close to {@code Long.MAX_VALUE}, so that the monotonic clock overflows 1.5 seconds into
-   * a test.
-   */
-  private static final long FIRST_NANOS = Long.MAX_VALUE - 1_500 * MILLI;
-
-  private record Run(String job, long started, long scheduled) {}
-
-  private final RecordStore store = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
-  private final Replication replication = new Replication(store, new LegacyMembers(), 1);
-  private final Map<String, JobState> states = new HashMap<>();
-  private OpenNames names = new OpenNames();
-  private final Map<String, Long> durations = new HashMap<>();
-  private final Map<StartedRun, Long> ends = new LinkedHashMap<>();
-  private final List<Run> runs = new ArrayList<>();
-  private final List<String> warnings = new ArrayList<>();
-  private final List<String> notices = new ArrayList<>();
-  private Timetable timetable = newTimetable();
-  private long term;
-  private long version = 1;
-  private long time;
-  private long wallOffset;
-  private long pollAt;
-  private long released = -1;
-
-  /** Delivers the leader's messages, in the tests that have other voters. */
-  private Runnable exchange = () -> {};
-
-  /** The term that the latest delivered message has marked as final, or 0. */
-  private long completeTerm;
-
-  private Timetable newTimetable() {
-    names = new OpenNames();
-    return new Timetable(store, replication, names, new Runner());
-  }
-
-  private boolean tryStart(StartedRun run) {
-    assertTrue(ends.keySet().stream().noneMatch(other -> other.name().equals(run.name())));
-    runs.add(new Run(run.name(), time, run.scheduledTime().toEpochMilli()));
-    ends.put(run, time + durations.get(run.name()));
-    return true;
-  }
-
-  private final class Runner implements Timetable.Runner {
-    @Override
-    public void release() {
-      assertEquals(Map.of(), ends);
-      released = time;
-    }
-
-    @Override
-    public void onStuck(StartedRun run, Duration taken) {
-      warn(run.name(), "is stuck after " + taken.toSeconds());
-    }
-
-    @Override
-    public void onScheduleFailed(String name, Throwable failure, Duration delay) {
-      warn(name, "fails for " + delay.toSeconds());
-    }
-
-    @Override
-    public void onScheduleRecovered(String name) {
-      warn(name, "recovers");
-    }
-
-    @Override
-    public long batchNanos() {
-      return states.size() * 2_000L;
-    }
-
-    @Override
-    public void setStalled(boolean stalled) {
-      warnings.add("stalled " + stalled);
-    }
-
-    @Override
-    public void report(JobEvent event) {
-      (event.kind().isWarning() ? warnings : notices).add(event.job() + " " + event.detail());
-    }
-
-    private void warn(String name, String text) {
-      warnings.add(name + " " + text);
-    }
-  }
-
-  private static long nanos(long millis) {
-    return FIRST_NANOS + millis * MILLI;
-  }
-
-  private Now now() {
-    return new Now(nanos(time), Instant.ofEpochMilli(time + wallOffset));
-  }
-
-  private static Schedule every(long millis) {
-    return Schedule.every(Duration.ofMillis(millis));
-  }
-
-  private static Schedule delayed(long millis) {
-    return Schedule.fixedDelay(Duration.ofMillis(millis));
-  }
-
-  private void add(String job, Schedule schedule, long duration) {
-    durations.put(job, duration);
-    states.put(job, new JobState(job, schedule, nanos(time), Instant.MIN, this::tryStart));
-    timetable.add(states.get(job), now());
-    pollAt = time;
-  }
-
-  private void lead() {
-    leadSince(time);
-  }
-
-  /**
-   * Simulates a leader that was elected at the time {@code gained} and finishes reading the job
-   * records now.
-   */
-  private void leadSince(long gained) {
-    timetable.lead(++term, nanos(gained), now());
-    read();
-  }
-
-  private void read() {
-    replication.update(
-        new Members("a", term, Optional.of("a"), TestRecords.voters(version, "a")),
-        nanos(time),
-        now().wall());
-    pollAt = time;
-  }
-
-  /**
-   * Simulates a crash and restart. The job records survive, but the registered jobs and the runs in
-   * progress are lost.
-   */
-  private void crash() {
-    ends.clear();
-    timetable = newTimetable();
-  }
-
-  private void handOver() {
-    timetable.beginHandOver(nanos(time), nanos(time + 13_500));
-    timetable.onOtherWorkEnded();
-    pollAt = time;
-  }
-
-  private void endRuns(JobStatus.Outcome outcome, LongPredicate isDue) {
-    for (StartedRun run : List.copyOf(ends.keySet())) {
-      if (isDue.test(ends.get(run))) {
-        ends.remove(run);
-        timetable.onRunEnded(run, outcome, now());
-        pollAt = time;
-      }
-    }
-  }
-
-  private void passTo(long end) {
-    for (; time < end; time++) {
-      endRuns(JobStatus.Outcome.SUCCEEDED, at -> at == time);
-      while (pollAt <= time) {
-        pollAt = time + Math.ceilDiv(timetable.poll(now()), MILLI);
-        exchange.run();
-      }
-    }
-  }
-
-  private List<Long> starts(String job) {
-    return runs.stream().filter(run -> run.job().equals(job)).map(Run::started).toList();
-  }
-
-  private List<Long> ticks(String job) {
-    return runs.stream().filter(run -> run.job().equals(job)).map(Run::scheduled).toList();
-  }
-
-  private static Schedule seconds(AtomicInteger calls) {
-    return Schedule.of(
-        after -> {
-          calls.incrementAndGet();
-          return after.withNano(0).plusSeconds(1);
-        },
-        ZoneOffset.UTC);
-  }
-
+class TimetableTest extends PlayedTimetable {
   @Test
   @DisplayName("The timetable starts each of 1,000 jobs at its scheduled time")
   void manyJobs() {
@@ -237,7 +50,7 @@ class TimetableTest {
     passTo(2_002);
 
     assertEquals(1_000, runs.stream().map(Run::job).distinct().count());
-    assertEquals(List.of(), runs.stream().filter(run -> run.started > run.scheduled + 2).toList());
+    assertEquals(List.of(), runs.stream().filter(run -> run.started() > run.scheduled() + 2).toList());
   }
 
   @Test
@@ -649,8 +462,18 @@ class TimetableTest {
     RecordMessage.Memory complete = new RecordMessage.Memory(1, 0);
     replication.answer(
         "b", new RecordMessage(RecordMessage.Kind.APPEND, 1, 0, 0, complete, List.of(), 0), led);
-    passTo(3_000);
+    passTo(20_000);
+    answerProbes(led, RecordMessage.Kind.NOT_FOLLOWING, 0);
+    passTo(30_000);
+    answerProbes(led, RecordMessage.Kind.PROBE, 1);
+    passTo(40_000);
+    assertEquals(
+        List.of(), warnings, "the leader is silent, is not active, or has further records");
+    answerProbes(led, RecordMessage.Kind.PROBE, 0);
+    passTo(42_000);
     assertEquals(List.of(), warnings);
+    passTo(42_001);
+    assertEquals(1, warnings.size());
     passTo(60_000);
 
     assertEquals(
@@ -1121,5 +944,23 @@ class TimetableTest {
     passTo(2_990);
 
     assertEquals(10 * MILLI, JobHandOver.nanosUntilClear(states.get("job"), now()));
+  }
+
+  private void answerProbes(Members led, RecordMessage.Kind kind, long position) {
+    RecordMessage reply =
+        new RecordMessage(
+            kind, 1, position, position, new RecordMessage.Memory(0, 0), List.of(), 0);
+    exchange =
+        () ->
+            replication.poll(led, nanos(time), call -> call.receiver().onReply(reply, nanos(time)));
+  }
+
+  @Test
+  @DisplayName("Only crashed, interrupted and doubted runs are counted as unfinished")
+  void unfinishedKinds() {
+    assertEquals(
+        List.of(
+            JobEvent.Kind.UNFINISHED, JobEvent.Kind.SKIPPED_IN_DOUBT, JobEvent.Kind.RUN_IN_DOUBT),
+        Stream.of(JobEvent.Kind.values()).filter(JobEvent.Kind::isUnfinished).toList());
   }
 }

@@ -1,0 +1,88 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.records;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.wire.Configuration;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The replication of job records on a follower")
+class FollowerTest {
+
+  private static final long SECOND = 1_000_000_000;
+  private static final Members LED =
+      new Members("b", 1, Optional.of("a"), TestRecords.voters(1, "a", "b"));
+
+  private final RecordStore store = new RecordStore(name -> false, RecordCodec.MAX_RECORDS_BYTES);
+  private final LegacyMembers legacy = new LegacyMembers();
+  private final Replication follower = new Replication(store, legacy, 1);
+  private final List<RecordCall> calls = new ArrayList<>();
+
+  private long poll(long seconds) {
+    follower.update(LED, seconds * SECOND, Instant.EPOCH.plus(Duration.ofDays(2)));
+    return follower.poll(LED, seconds * SECOND, calls::add);
+  }
+
+  @Test
+  @DisplayName(
+      "A follower with a job probes its leader once a second, until it learns whether the leader"
+          + " keeps records")
+  void probes() {
+    assertEquals(Long.MAX_VALUE, poll(5));
+    assertEquals(List.of(), calls);
+    follower.onNeeded();
+    assertEquals(Long.MAX_VALUE, poll(5));
+    poll(6);
+    calls.removeFirst().receiver().onFailure(6 * SECOND - 7);
+    assertEquals(SECOND - 7, poll(6));
+    assertEquals(List.of(), calls);
+    poll(7);
+    legacy.onHeartbeat("a", 1, 0);
+    calls.removeFirst().receiver().onUnsupported();
+
+    assertTrue(legacy.wasPredecessor());
+  }
+
+  @Test
+  @DisplayName("A follower drops expired records once an hour, but not in its first ten minutes")
+  void sweeps() {
+    store.write(TestRecords.record("job"), 1);
+    store.write(TestRecords.record("from a later term"), 2);
+    poll(1_000);
+    poll(4_599);
+    assertEquals(1, store.inOrder().size());
+
+    poll(4_600);
+    assertTrue(store.isEmpty());
+  }
+
+  @Test
+  @DisplayName("A follower is not caught up before the last message of a backlog")
+  void backlog() {
+    poll(0);
+    follower.answer("a", RecordMessage.of(RecordMessage.Kind.APPEND, 1, 0), LED);
+
+    assertFalse(follower.isCaughtUp());
+  }
+
+  @Test
+  @DisplayName("A sender is genuine if it has its recorded identity, or none is recorded")
+  void genuine() {
+    Configuration known = LED.configuration().mapMembers(each -> each.withIdentity(-7));
+    Members members = new Members("b", 1, LED.leader(), known);
+
+    assertTrue(members.isGenuine("a", -7) && LED.isGenuine("a", -8));
+    assertFalse(members.isGenuine("a", -8));
+  }
+}
