@@ -98,6 +98,7 @@ public final class RecordLeader {
   private final RecordStore store;
   private final LegacyMembers legacy;
   private final boolean hasFollowed;
+  private final boolean isFirstLeader;
   private final String self;
   private final long term;
 
@@ -116,12 +117,22 @@ public final class RecordLeader {
   /** The records up to this position in the store must be sent to the voters immediately. */
   private long urgentPosition;
 
+  /** Whether this leader has become active, and so has planned each job that it has. */
+  private boolean hasPlanned;
+
   /**
    * Creates an instance for one term. {@code hasFollowed} is true if this process has followed an
-   * earlier leader.
+   * earlier leader. {@code isFirstLeader} is true if this process was elected before the bootstrap
+   * of its cluster had ended.
    */
   RecordLeader(
-      RecordStore store, LegacyMembers legacy, boolean hasFollowed, String self, long term) {
+      RecordStore store,
+      LegacyMembers legacy,
+      boolean hasFollowed,
+      boolean isFirstLeader,
+      String self,
+      long term) {
+    this.isFirstLeader = isFirstLeader;
     this.hasFollowed = hasFollowed;
     this.store = store;
     this.legacy = legacy;
@@ -216,7 +227,8 @@ public final class RecordLeader {
       // If this process has followed a leader, the cluster is not new. The earlier leader may since
       // have been removed from the configuration, and is therefore treated as a member that has not
       // answered.
-      boolean isNewCluster = store.isEmpty() && !anyPeer(Peer::isUnread) && !hasFollowed;
+      boolean isNewCluster =
+          store.isEmpty() && (isFirstLeader || (!anyPeer(Peer::isUnread) && !hasFollowed));
       OptionalLong assumedNanos = legacy.ranUntilNanos();
       // A legacy voter has no records to read, so the leader relies on the heartbeats and records
       // that this process has received. A process that has just started has not received any yet,
@@ -291,11 +303,16 @@ public final class RecordLeader {
    * scheduled. Call this method before any other write.
    */
   public void recordDoubt(Instant gained) {
+    hasPlanned = true;
     if (phase == Phase.IN_DOUBT) {
       write(JobRecord.of(JobRecord.DOUBT, "", gained, Optional.empty()), true);
       phase = Phase.COMPLETE;
       announce();
     }
+  }
+
+  boolean isPlanning() {
+    return hasPlanned && phase == Phase.COMPLETE;
   }
 
   private boolean isComplete() {

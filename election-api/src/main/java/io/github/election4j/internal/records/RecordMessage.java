@@ -56,8 +56,9 @@ public record RecordMessage(
      */
     NOT_FOLLOWING,
     /**
-     * A follower's request that the leader start replicating job records. A reply of the same kind
-     * confirms that the leader supports records.
+     * A follower's request that the leader start replicating job records. Any reply confirms that
+     * the leader supports records. A leader that has planned its jobs replies with this kind, and
+     * with its position in {@code through}.
      */
     PROBE
   }

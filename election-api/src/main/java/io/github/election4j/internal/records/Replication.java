@@ -36,6 +36,9 @@ public final class Replication {
   private boolean wanted;
   private boolean hasFollowed;
 
+  /** See {@link #onBootstrapping}. */
+  private volatile long bootstrapTerm = -1;
+
   /** This member's identity according to the latest configuration, or 0 if none is recorded. */
   private long identity;
 
@@ -67,6 +70,14 @@ public final class Replication {
     wanted = true;
   }
 
+  /**
+   * Reports that the cluster has had no active leader before {@code currentTerm}, so no tick can
+   * have started. May be called from any thread.
+   */
+  public void onBootstrapping(long currentTerm) {
+    bootstrapTerm = currentTerm;
+  }
+
   public void onPeerRestarted(String id) {
     leader.ifPresent(own -> own.onRestarted(id));
   }
@@ -89,6 +100,19 @@ public final class Replication {
    */
   public boolean isCaughtUp() {
     return hasLeader && isCaughtUp;
+  }
+
+  /** Asks the leader again how far its records go. {@link #isConfirmed} gives the result. */
+  public void askLeader() {
+    probe = new Probe(term);
+  }
+
+  /**
+   * Returns whether an active leader has replied since {@link #askLeader}, and this follower has
+   * every record that the leader had then.
+   */
+  public boolean isConfirmed() {
+    return held >= probe.position;
   }
 
   /**
@@ -120,7 +144,10 @@ public final class Replication {
       hasFollowed |= hasLeader;
       endLeadership();
     } else if (leader.isEmpty() && (wanted || !store.isEmpty())) {
-      leader = Optional.of(new RecordLeader(store, legacy, hasFollowed, members.self(), term));
+      leader =
+          Optional.of(
+              new RecordLeader(
+                  store, legacy, hasFollowed, term == bootstrapTerm, members.self(), term));
     }
     leader.ifPresent(own -> own.update(members.configuration(), nowNanos));
   }
@@ -137,7 +164,10 @@ public final class Replication {
   public RecordMessage answer(String sender, RecordMessage request, Members members) {
     if (request.kind() == Kind.PROBE) {
       wanted |= members.configuration().names(sender);
-      return RecordMessage.of(Kind.PROBE, request.term(), 0);
+      boolean isPlanning =
+          request.term() == term && leader.filter(RecordLeader::isPlanning).isPresent();
+      return RecordMessage.of(
+          isPlanning ? Kind.PROBE : Kind.NOT_FOLLOWING, request.term(), store.position());
     }
     // Safety: terms only increase. So a member that has answered a new leader's READ rejects every
     // APPEND from an earlier leader. Otherwise the earlier leader could start a tick that is
@@ -233,6 +263,7 @@ public final class Replication {
     private final long leaderTerm;
     private boolean inFlight;
     private boolean answered;
+    private long position = Long.MAX_VALUE;
     private OptionalLong failedNanos = OptionalLong.empty();
 
     Probe(long leaderTerm) {
@@ -241,6 +272,7 @@ public final class Replication {
 
     @Override
     public void onReply(RecordMessage reply, long nowNanos) {
+      position = reply.kind() == Kind.PROBE ? reply.through() : position;
       answered = true;
     }
 

@@ -98,7 +98,7 @@ public final class Timetable {
     this.openNames = openNames;
     this.runner = runner;
     recorder = new RunRecorder(store, replication, runner, this::find);
-    unplanned = new UnplannedJobs(store, runner);
+    unplanned = new UnplannedJobs(store, replication, runner);
     infrequent = new InfrequentRuns(runner);
   }
 

@@ -5,6 +5,7 @@
 package io.github.election4j.internal.schedule;
 
 import io.github.election4j.internal.records.RecordStore;
+import io.github.election4j.internal.records.Replication;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,11 +20,12 @@ final class UnplannedJobs {
 
   /**
    * The time between two scans. A job is reported only if it is overdue in two consecutive scans,
-   * so a new leader has at least one scan interval in which to plan the job's next tick.
+   * and the leader has confirmed between the two scans that this member has all its records.
    */
   private static final long SCAN_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final RecordStore store;
+  private final Replication replication;
   private final RunLog log;
 
   /**
@@ -34,7 +36,8 @@ final class UnplannedJobs {
 
   private OptionalLong scannedNanos = OptionalLong.empty();
 
-  UnplannedJobs(RecordStore store, RunLog log) {
+  UnplannedJobs(RecordStore store, Replication replication, RunLog log) {
+    this.replication = replication;
     this.store = store;
     this.log = log;
   }
@@ -54,7 +57,10 @@ final class UnplannedJobs {
       job.unplannedTick(store.find(job.name), job.added(now))
           .ifPresent(
               tick -> {
-                int scans = tick.isAfter(now.wall()) ? 0 : before.getOrDefault(job, 0) + 1;
+                int earlier = before.getOrDefault(job, 0);
+                // The record may be missing only because the leader is silent or not active yet.
+                int step = earlier == 1 && !replication.isConfirmed() ? 0 : 1;
+                int scans = tick.isAfter(now.wall()) ? 0 : earlier + step;
                 overdue.put(job, scans);
                 if (scans == 2) {
                   String detail =
@@ -65,6 +71,9 @@ final class UnplannedJobs {
                   log.report(new JobEvent(JobEvent.Kind.UNKNOWN_TO_LEADER, job.name, tick, detail));
                 }
               });
+    }
+    if (overdue.containsValue(1)) {
+      replication.askLeader();
     }
     return overdue.isEmpty() ? JobState.NEVER : SCAN_NANOS;
   }

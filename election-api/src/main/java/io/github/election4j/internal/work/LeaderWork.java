@@ -210,6 +210,14 @@ public final class LeaderWork {
   }
 
   /**
+   * Reports that a cluster with listed initial members has had no active leader before {@code
+   * term}.
+   */
+  public void onBootstrapping(long term) {
+    records.replication.onBootstrapping(term);
+  }
+
+  /**
    * Returns the tracker that the host notifies when another member sends a heartbeat as the leader,
    * releases its lease or disconnects.
    */

@@ -41,7 +41,7 @@ final class RecordKeeper {
   final LegacyMembers legacy = new LegacyMembers();
   final RecordStore store;
 
-  /** Accessed only on the {@link #worker} thread. */
+  /** Accessed only on the {@link #worker} thread, unless a method allows any thread. */
   final Replication replication;
 
   private final AtomicBoolean warned = new AtomicBoolean();

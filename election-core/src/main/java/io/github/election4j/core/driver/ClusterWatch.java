@@ -4,10 +4,12 @@
  */
 package io.github.election4j.core.driver;
 
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Sender;
 import java.util.HashMap;
@@ -73,6 +75,11 @@ final class ClusterWatch {
             || !view.leader().equals(latest.leader())
             || !members.equals(latest.cluster().configuration());
     latest = view;
+    // Not for a discovered list, because replicas keep their records when they bootstrap again.
+    if (members.id().version() == ConfigurationId.FIRST.version()
+        && !Configurations.isDiscoveryInProgress(members)) {
+      work.onBootstrapping(view.term());
+    }
     if (changed) {
       processes.keySet().removeIf(id -> !members.names(id));
       work.onMembersChanged();

@@ -286,12 +286,10 @@ final class TickPromise {
                       || process.now() - process.tenures.getLast().gainedAt
                           >= Excuses.REGISTRATION_NANOS);
           case UNKNOWN_TO_LEADER ->
-              history.hadFault()
-                  || history
-                      .tenures()
-                      .anyMatch(
-                          tenure ->
-                              history.possessionsOf(job).noneMatch(each -> each.spans(tenure)));
+              history
+                  .tenures()
+                  .anyMatch(
+                      tenure -> history.possessionsOf(job).noneMatch(each -> each.spans(tenure)));
           case REPEATED, RUN_WITHOUT_RECORD -> job.windowNanos() > 0;
           case STARTED, ENDED ->
               history.plan.jobs().stream()
