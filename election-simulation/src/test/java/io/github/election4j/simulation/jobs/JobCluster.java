@@ -191,6 +191,17 @@ final class JobCluster extends Cluster {
     playSteps(List.of(this::resign));
   }
 
+  void playCorrectedClock() {
+    playSteps(
+        List.of(
+            leader -> {
+              if (clockSettings++ == 0) {
+                setClocksAndCorrect(3_600 * SECOND);
+              }
+              resign(leader());
+            }));
+  }
+
   /** Moves a fault from the tick into the run, or behind the run. */
   private SimulatedNode leaderAfterPause() {
     pass(random.nextLong(8 * SECOND));

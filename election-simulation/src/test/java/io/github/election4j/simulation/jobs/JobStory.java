@@ -45,7 +45,7 @@ public final class JobStory implements Run {
     JobPlan plan =
         switch (aim) {
           case REPETITIONS -> JobPlan.ofRepetitions(random);
-          case HAND_OVERS, TWO_REPLICAS -> JobPlan.ofShortRuns(random, 0);
+          case HAND_OVERS, TWO_REPLICAS, CORRECTED_CLOCK -> JobPlan.ofShortRuns(random, 0);
           case LEGACY_MEMBERS -> JobPlan.ofShortRuns(random, 100);
           case NONE -> JobPlan.draw(random, seed % 2 != 0);
         };
@@ -62,6 +62,8 @@ public final class JobStory implements Run {
     LEGACY_MEMBERS,
     /** Only a member without a vote survives with the records. */
     TWO_REPLICAS,
+    /** A leader finds records that were written while the clocks were an hour ahead. */
+    CORRECTED_CLOCK,
     NONE;
 
     static Aim of(long seed) {
@@ -69,6 +71,7 @@ public final class JobStory implements Run {
         case 13, 29 -> REPETITIONS;
         case 11, 27 -> HAND_OVERS;
         case 31 -> LEGACY_MEMBERS;
+        case 15 -> CORRECTED_CLOCK;
         case 30 -> TWO_REPLICAS;
         default -> NONE;
       };
@@ -90,6 +93,7 @@ public final class JobStory implements Run {
           switch (aim) {
             case REPETITIONS -> cluster::playCrashes;
             case HAND_OVERS -> cluster::playHandOvers;
+            case CORRECTED_CLOCK -> cluster::playCorrectedClock;
             case LEGACY_MEMBERS -> cluster::playResignations;
             case TWO_REPLICAS, NONE -> cluster::play;
           });
