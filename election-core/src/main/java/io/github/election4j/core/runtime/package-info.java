@@ -42,9 +42,10 @@
  *   <dd>A worker, while an election decides which scheduled jobs are due. Calls the functions of
  *       schedules, and starts runs.
  *   <dt>{@code election-store}
- *   <dd>One per state directory. Writes all waiting records with one fsync. A custom vote store has
- *       a thread of this name during its calls, with the context of the code that started the
- *       member. At most 32 such threads run at a time, not counting calls that take over 25 ms.
+ *   <dd>Two per state directory. One writes all waiting votes with one fsync, and the other saves
+ *       the records of jobs and checks the disk. A custom vote store has a thread of this name
+ *       during its calls, with the context of the code that started the member. At most 32 such
+ *       threads run at a time, not counting calls that take over 25 ms.
  *   <dt>{@code election-ID-call-PEER}
  *   <dd>A virtual thread for each request over a blocking transport. Sends the request, and takes a
  *       step with the reply.

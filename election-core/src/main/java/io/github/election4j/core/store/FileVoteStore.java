@@ -134,6 +134,11 @@ public final class FileVoteStore implements NonBlockingVoteStore {
     return shared.records.of(group, identity, scheduler);
   }
 
+  @Override
+  public Optional<String> pollFault() {
+    return shared.check.poll();
+  }
+
   /** Idempotent. A failure to close loses nothing, because completed saves are already durable. */
   @Override
   public CompletableFuture<Void> closeLater() {

@@ -29,6 +29,11 @@ public interface NonBlockingVoteStore extends VoteStore {
     return RecordFile.NONE;
   }
 
+  /** Returns why a save would fail, if that is known. Called once a second, and does not block. */
+  default Optional<String> pollFault() {
+    return Optional.empty();
+  }
+
   /** Starts to close the store. The result completes when its resources are released. */
   CompletableFuture<Void> closeLater();
 

@@ -42,16 +42,17 @@ final class SharedDirectory {
   private final GroupCommit commit;
   private final Consumer<SharedDirectory> onClosed;
 
-  /** Starts with the first record of a job, so that no vote waits for {@link #records}. */
+  /** A second thread, so that no vote waits for {@link #records} or {@link #check}. */
   private final StoreThread recordsThread;
 
   final SavedRecords records;
+  final DiskCheck check;
   private boolean hasLoadedRecords;
 
   /** The groups whose elections run. */
   private final Set<String> groups = new HashSet<>();
 
-  private Optional<StateDirectory> locked = Optional.empty();
+  private volatile Optional<StateDirectory> locked = Optional.empty();
   private boolean closed;
 
   /** An action on the directory's thread. */
@@ -79,6 +80,9 @@ final class SharedDirectory {
             recordsThread,
             platform,
             MemberLog.withoutMember()::warning);
+    check =
+        new DiskCheck(
+            platform, () -> recordsThread.submit(() -> locked.orElseThrow().requireWritable()));
   }
 
   /**
@@ -144,6 +148,8 @@ final class SharedDirectory {
     }
     requireUnregistered(group);
     loadRecords(open);
+    // Starts that thread now, so that the timer never has to start it for a check.
+    recordsThread.execute(() -> {});
     groups.add(group);
   }
 
@@ -271,8 +277,7 @@ final class SharedDirectory {
       Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException notCreated) {
       throw new IOException(
-          "vote record '%s' cannot be created (%s); check the disk, or choose another state directory"
-              .formatted(file, notCreated),
+          "vote record '%s' cannot be created (%s); check the disk".formatted(file, notCreated),
           notCreated);
     }
   }

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessMode;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -177,15 +178,30 @@ final class StateDirectory implements Closeable {
 
   static IOException inUse(Path directory, String holder) {
     return new IOException(
-        "state directory '%s' is in use by %s; stop it or choose another state directory"
+        "state directory '%s' is in use by %s; if that is the same member, let it end first; otherwise give each member its own state directory"
             .formatted(directory, holder));
   }
 
   private static IOException unwritable(Path directory, IOException refused) {
     return new IOException(
-        "state directory '%s' cannot be written (%s); check the disk and the directory's permissions, or choose another directory"
+        "state directory '%s' cannot be written (%s); repair the disk, or correct the directory's owner (chown -R) and permissions"
             .formatted(directory, refused),
         refused);
+  }
+
+  /**
+   * Throws if a vote could not be saved now, and otherwise returns this directory. Writes nothing.
+   * A file system that has aborted after an error still reports its files as writable, but fails an
+   * fsync. Safety: this must open no file, because closing it would release the POSIX locks.
+   */
+  StateDirectory requireWritable() throws IOException {
+    try {
+      path.getFileSystem().provider().checkAccess(path.resolve(VOTES), AccessMode.WRITE);
+      lock.force(false);
+      return this;
+    } catch (IOException refused) {
+      throw unwritable(path, refused);
+    }
   }
 
   boolean wasVoteFileCreated() {
@@ -228,7 +244,7 @@ final class StateDirectory implements Closeable {
       return directory;
     } catch (IOException notCreated) {
       throw new IOException(
-          "state directory '%s' cannot be created (%s); check its parent and the permissions there, or choose another directory"
+          "state directory '%s' cannot be created (%s); check the path and that its volume is mounted, or correct its parent's owner (chown) and permissions"
               .formatted(directory, notCreated),
           notCreated);
     }
@@ -298,7 +314,7 @@ final class StateDirectory implements Closeable {
       restrict(directory, found, PRIVATE_DIRECTORY);
     } else if (mayBeWrittenByOthers(found.permissions(), own)) {
       throw new IOException(
-          "state directory '%s' is writable by other users (%s); remove their write permission, or choose a subdirectory, which is then created for this user only"
+          "state directory '%s' is writable by other users (%s); remove their write permission (chmod go-w). If it holds no votes yet, you can instead choose a subdirectory, which is then created for this user only"
               .formatted(directory, PosixFilePermissions.toString(found.permissions())));
     }
     for (String name : FILES) {
@@ -374,7 +390,7 @@ final class StateDirectory implements Closeable {
   private static IOException wrongOwner(
       String what, Path path, UserPrincipal owner, UserPrincipal self) {
     return new IOException(
-        "%s '%s' belongs to user '%s', but this process runs as '%s'; run it as that user, or choose another state directory"
+        "%s '%s' belongs to user '%s', but this process runs as '%s'; run it as that user, or change the state directory's owner with chown -R, which keeps the votes"
             .formatted(what, path, owner.getName(), self.getName()));
   }
 }

@@ -47,7 +47,7 @@ public interface VoteFile extends Closeable {
     try {
       if (!StateDirectory.tryLock(channel, OnDisk.LOCKED_POSITION)) {
         throw new IOException(
-            "vote record '%s' is in use by another process; stop it or choose another state directory"
+            "vote record '%s' is in use by another process; if that is the same member, let it end first; otherwise give each member its own state directory"
                 .formatted(path));
       }
       VoteFile file = new OnDisk(path, channel);

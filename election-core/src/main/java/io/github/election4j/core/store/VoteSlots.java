@@ -468,8 +468,8 @@ public final class VoteSlots implements Closeable {
     return new IOException(
         """
         vote record '%s' %s. Do not restore it from a backup: the member \
-        could vote twice. Start the member with an empty state directory, and add it again with \
-        'election members replace'\
+        could vote twice. Start the member as a joining member with an empty state directory, and \
+        add it again with 'election members replace'\
         """
             .formatted(path, problem));
   }

@@ -175,7 +175,7 @@ class HostTest {
       for (int i = 0; i < 8; i++) {
         elections.add(start(loader, directory, "g" + i));
       }
-      awaitThreads(loader, "election-steps", "election-store", "election-timer");
+      awaitThreads(loader, "election-steps", "election-store", "election-store", "election-timer");
       for (AutoCloseable election : elections) {
         assertTrue(threads(loader).contains("election-timer"));
         election.close();
@@ -196,11 +196,11 @@ class HostTest {
         URLClassLoader second = loader()) {
       AutoCloseable one = start(first, directory.resolve("one"), "g");
       AutoCloseable other = start(second, directory.resolve("other"), "g");
-      awaitThreads(first, "election-steps", "election-store", "election-timer");
-      awaitThreads(second, "election-steps", "election-store", "election-timer");
+      awaitThreads(first, "election-steps", "election-store", "election-store", "election-timer");
+      awaitThreads(second, "election-steps", "election-store", "election-store", "election-timer");
       one.close();
       awaitThreads(first);
-      awaitThreads(second, "election-steps", "election-store", "election-timer");
+      awaitThreads(second, "election-steps", "election-store", "election-store", "election-timer");
       other.close();
       awaitThreads(second);
     }

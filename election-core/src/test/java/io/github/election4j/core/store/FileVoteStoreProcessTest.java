@@ -193,7 +193,7 @@ final class FileVoteStoreProcessTest {
       IOException thrown =
           assertThrows(IOException.class, () -> FileVoteStore.open(path, "orders", "a"));
       assertTrue(thrown.getMessage().contains(path.toString()), thrown.getMessage());
-      assertTrue(thrown.getMessage().contains("choose another"), thrown.getMessage());
+      assertTrue(thrown.getMessage().contains("chown"), thrown.getMessage());
     }
   }
 
