@@ -135,6 +135,14 @@ public final class LeaderWork {
                 + PlainText.line("; " + String.join("; ", troubles)));
   }
 
+  /** Returns whether a task or job is stuck, or has failed and not recovered yet. */
+  public boolean isTroubled() {
+    return status().failing()
+        || tasks.isAnyRecovering()
+        || outcomes.stuckRuns() > 0
+        || jobs.obstacle().isPresent();
+  }
+
   public boolean hasScheduledJobs() {
     return !jobs.isEmpty();
   }

@@ -141,6 +141,11 @@ final class Outcomes {
     host.log(Level.ERROR, term, topic, text, Optional.of(thrown));
   }
 
+  void onRecovered(Optional<String> job, long term, String evidence) {
+    String topic = subject(job) + " has recovered";
+    host.log(Level.INFO, term, topic, topic + ": " + evidence + ".", Optional.empty());
+  }
+
   void onScheduleRecovered(String name) {
     failedSchedules.remove(name);
   }
@@ -275,7 +280,10 @@ final class Outcomes {
    */
   private void setFailing(Optional<String> job, long term, Optional<Throwable> failure) {
     if (failure.isEmpty()) {
-      failedJobs.computeIfPresent(job, (name, known) -> known.term() == term ? null : known);
+      Failure known = failedJobs.get(job);
+      if (known != null && known.term() == term && failedJobs.remove(job, known)) {
+        onRecovered(job, term, "its latest run has succeeded");
+      }
       return;
     }
     failedJobs.values().removeIf(earlier -> earlier.term() < term);

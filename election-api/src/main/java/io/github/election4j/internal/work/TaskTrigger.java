@@ -9,6 +9,7 @@ import io.github.election4j.LeadershipTask;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.internal.work.WorkHost.Level;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,11 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class TaskTrigger {
 
+  /** The bounds of {@link Task#recoveryNanos}. */
+  private static final long MIN_RECOVERY_NANOS = Duration.ofSeconds(5).toNanos();
+
+  private static final long MAX_RECOVERY_NANOS = Duration.ofMinutes(1).toNanos();
+
   private final WorkHost host;
   private final RunRegistry registry;
   private final TaskLauncher launcher;
@@ -31,6 +37,9 @@ final class TaskTrigger {
 
   /** The tasks whose latest run has failed. Other threads read this set. */
   private final Set<Task> failed = ConcurrentHashMap.newKeySet();
+
+  /** The tasks that run again after a failure, and have not recovered yet. For any thread. */
+  private final Set<Task> recovering = ConcurrentHashMap.newKeySet();
 
   private Optional<Leadership> gained = Optional.empty();
   private boolean closed;
@@ -62,6 +71,10 @@ final class TaskTrigger {
    */
   Optional<Throwable> anyFailure() {
     return failed.stream().filter(Task::isFailing).flatMap(task -> task.failure.stream()).findAny();
+  }
+
+  boolean isAnyRecovering() {
+    return !recovering.isEmpty();
   }
 
   void onLeadershipGained(Leadership leadership) {
@@ -104,6 +117,13 @@ final class TaskTrigger {
 
     private boolean started;
     private long launchedNanos;
+
+    /**
+     * How long a run must last to count as a recovery: twice as long as the failed run. Zero if
+     * there is no failure to recover from.
+     */
+    private long recoveryNanos;
+
     private Registration delay = () -> {};
 
     Task(LeadershipTask work, boolean onlyOnce, Optional<OnFailure> policy) {
@@ -136,6 +156,20 @@ final class TaskTrigger {
         launchedNanos = host.nanoTime();
         started = launch(registry.groupOf(leadership, false), this);
         busy = started;
+        if (started && recoveryNanos > 0) {
+          recovering.add(this);
+          String evidence =
+              "it has run for " + recoveryNanos / 1_000_000_000 + " s without a failure";
+          delay =
+              host.executeAfter(recoveryNanos, () -> checkRecovery(leadership.term(), evidence));
+        }
+      }
+    }
+
+    private void checkRecovery(long term, String evidence) {
+      if (recovering.remove(this) && failure.isEmpty() && !isCancelled() && host.holdsLease(term)) {
+        recoveryNanos = 0;
+        outcomes.onRecovered(Optional.empty(), term, evidence);
       }
     }
 
@@ -164,6 +198,8 @@ final class TaskTrigger {
      */
     private void afterRun(Run run) {
       busy = false;
+      delay.close();
+      checkRecovery(run.term(), "its latest run has succeeded");
       backoff.ifPresent(delays -> delays.onRunEnded(host.nanoTime() - launchedNanos));
       if (onlyOnce) {
         tasks.remove(this);
@@ -171,6 +207,9 @@ final class TaskTrigger {
       if (failure.isPresent() && !isCancelled() && host.holdsLease(run.term())) {
         failed.removeIf(other -> !other.isFailing());
         failed.add(this);
+        recoveryNanos =
+            Math.clamp(
+                2 * (host.nanoTime() - launchedNanos), MIN_RECOVERY_NANOS, MAX_RECOVERY_NANOS);
         outcomes.onFailure(run, Optional.empty(), failure.get());
         applyPolicy(run.term());
       } else {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionHealth;
+import io.github.election4j.OnFailure;
 import io.github.election4j.Schedule;
 import io.github.election4j.core.app.TestThreads;
 import io.github.election4j.core.platform.Clock;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -241,5 +243,28 @@ class JobTroublesTest {
     Await.until("the run is repeated", () -> work.jobs().getFirst().lastSuccess().isPresent());
     assertEquals(
         tick.toInstant(), work.jobs().getFirst().latestRun().orElseThrow().scheduledTime());
+  }
+
+  @Test
+  @DisplayName("The log says when a failing job or task has recovered")
+  void recovers() {
+    AtomicLong jobRuns = new AtomicLong();
+    AtomicLong taskRuns = new AtomicLong();
+    work.schedule("bill", OFTEN, run -> failFirst(jobRuns));
+    work.whileLeader(
+        leadership -> failFirst(taskRuns),
+        OnFailure.retry(Duration.ofMillis(1), Duration.ofMillis(1)));
+    member.lead(1);
+
+    for (String text : List.of("Job 'bill' has recovered", "A task has recovered")) {
+      Await.until(text, () -> member.log.stream().anyMatch(line -> line.text().startsWith(text)));
+    }
+    assertFalse(work.isTroubled());
+  }
+
+  private static void failFirst(AtomicLong runs) throws IOException {
+    if (runs.getAndIncrement() == 0) {
+      throw new IOException("on purpose");
+    }
   }
 }
