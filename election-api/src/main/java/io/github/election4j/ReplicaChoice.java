@@ -162,7 +162,7 @@ final class ReplicaChoice {
       return list;
     }
     String warning =
-        "The staleness of %s is raised from %s to %s, because the JVM caches addresses for that long. Set replica-staleness to that time plus the lag of the name service, or shorten the cache by starting the JVM with -Dsun.net.inetaddr.ttl=1"
+        "The staleness of %s is raised from %s to %s, because the JVM caches addresses for that long. Set replica-staleness to that time plus the lag of the name service. To shorten the cache, start every JVM with -Dsun.net.inetaddr.ttl=1; replica-staleness must still cover the lag"
             .formatted(list, Faults.show(list.staleness()), Faults.show(cache));
     if (!warning.equals(LAST_WARNING.getAndSet(warning))) {
       System.getLogger("io.github.election4j").log(System.Logger.Level.WARNING, warning);

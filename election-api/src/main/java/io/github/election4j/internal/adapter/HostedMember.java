@@ -6,7 +6,7 @@ package io.github.election4j.internal.adapter;
 
 /**
  * The part of a running {@code Election} that the Spring starter uses to follow the life of a
- * server that carries the transport.
+ * server that carries the transport, and to choose its advice.
  */
 public interface HostedMember {
 
@@ -21,4 +21,7 @@ public interface HostedMember {
    * can (design, section 5 rule 12, Bootstrap).
    */
   void setReachable(boolean reachable);
+
+  /** Whether this member is a replica that no other replica has ever called or answered. */
+  boolean isAlone();
 }

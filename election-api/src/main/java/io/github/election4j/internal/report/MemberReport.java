@@ -92,10 +92,10 @@ public final class MemberReport {
     this.cautions = List.copyOf(cautions);
   }
 
-  /** Creates a report without cautions. */
-  public MemberReport(
-      Map<String, Long> counters, Optional<Times> times, List<String> ineligibility) {
-    this(counters, times, ineligibility, List.of());
+  /** Returns the key of the counter that holds the highest known restart number of a peer. */
+  public static String restartKey(String id) {
+    String key = "restart-number-of-" + id;
+    return key.substring(0, Math.min(key.length(), WireLimits.MAX_NAME_BYTES));
   }
 
   /** Decodes the map in a {@code PeersReply}. A map that contains only counters is valid. */

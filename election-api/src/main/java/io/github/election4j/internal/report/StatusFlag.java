@@ -7,33 +7,40 @@ package io.github.election4j.internal.report;
 import io.github.election4j.wire.ControlReply.StatusReply;
 
 /**
- * The flags that a health probe needs regardless of the {@code allow-admin} setting. A {@link
- * StatusReply} is the only reply that every caller is allowed to request, but that type is released
- * API and has no spare field. The flags are therefore encoded as bits in the sender's {@code
- * incarnation} field. A member that runs an older version sends 0 in that field, so all of its
- * flags are false.
- *
- * @param stalled whether the member is a replica that is not expected to become ready on its own,
- *     because the cluster is full or no leader has appeared within the time that a bootstrap takes
- * @param handingOver whether the member is a leader that is waiting for jobs or tasks to finish
- *     before it hands over
+ * What a health probe or {@code status --all} must know, regardless of the {@code allow-admin}
+ * setting. A {@link StatusReply} is the only reply that every caller is allowed to request, but
+ * that type is released API and has no spare field. The flags are therefore encoded as bits in the
+ * sender's {@code incarnation} field. A member that runs an older version never sets the flags that
+ * it does not know.
  */
-public record StatusFlags(boolean stalled, boolean handingOver) {
+public enum StatusFlag {
+  /**
+   * The member is a replica that is not expected to become ready on its own, because the cluster is
+   * full or no leader has appeared within the time that a bootstrap takes.
+   */
+  STALLED(1),
+  /** The member is a leader that is waiting for jobs or tasks to finish before it hands over. */
+  HANDING_OVER(2),
+  /** The member's disk has failed its latest check, so the member would fail at its next vote. */
+  CANNOT_SAVE(4),
+  /** The member is a leader that has accepted no recent reply from one of the voters. */
+  VOTER_UNCOUNTED(8),
+  /** The member's minimum quorum is not reached unless every voter runs. */
+  NEEDS_ALL_VOTERS(16),
+  /** A task or job of the member is failing or stuck. */
+  WORK_FAILING(32);
 
-  private static final long STALLED = 1;
-  private static final long HANDING_OVER = 2;
+  private final long bit;
 
-  /** Reads the flags from a reply. Ignores unknown bits, which a newer version may set. */
-  public static StatusFlags decode(StatusReply status) {
-    long bits = status.sender().incarnation();
-    return new StatusFlags((bits & STALLED) != 0, (bits & HANDING_OVER) != 0);
+  StatusFlag(long bit) {
+    this.bit = bit;
   }
 
-  /**
-   * Encodes the flags as the value of the sender's {@code incarnation} field in a {@link
-   * StatusReply}.
-   */
-  public long encode() {
-    return (stalled ? STALLED : 0) | (handingOver ? HANDING_OVER : 0);
+  public boolean isSetIn(StatusReply status) {
+    return (status.sender().incarnation() & bit) != 0;
+  }
+
+  public long bitIf(boolean isSet) {
+    return isSet ? bit : 0;
   }
 }

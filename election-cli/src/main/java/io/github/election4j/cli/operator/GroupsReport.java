@@ -36,6 +36,7 @@ final class GroupsReport {
       Map<Member, Column> columns,
       List<String> missing,
       List<String> cautions,
+      List<String> reservations,
       List<String> memberCautions) {}
 
   private enum Column {
@@ -95,6 +96,7 @@ final class GroupsReport {
         columns,
         all ? VoterCheck.missing(report, given) : List.of(),
         all ? VoterCheck.cautions(report) : List.of(),
+        VoterCheck.reservations(report),
         report.memberCautions());
   }
 
@@ -126,7 +128,8 @@ final class GroupsReport {
         ? text
             + "\n"
             + VoterCheck.cautionLines(merged(Group::memberCautions))
-            + VoterCheck.verdict(merged(Group::missing), merged(Group::cautions))
+            + VoterCheck.verdict(
+                merged(Group::missing), merged(Group::cautions), merged(Group::reservations))
         : text;
   }
 

@@ -16,7 +16,7 @@ import io.github.election4j.cli.console.TransportArguments;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.operator.ClusterReport.Query;
-import io.github.election4j.internal.report.StatusFlags;
+import io.github.election4j.internal.report.StatusFlag;
 import io.github.election4j.internal.settings.ReplicaIds;
 import io.github.election4j.spi.PropertyValues;
 import io.github.election4j.spi.ReplicaList;
@@ -139,7 +139,7 @@ public final class HealthSubcommand extends Subcommand {
     }
     if (ready && answer.hasLostVote()) {
       return new Verdict(
-          false, "not ready: '%s' %s".formatted(member.id(), MemberAnswer.LOST_VOTE));
+          false, "not ready: '%s' %s".formatted(member.id(), answer.describeLostVote()));
     }
     if (ready && answer.status().filter(HealthSubcommand::awaitsConfiguration).isPresent()) {
       return new Verdict(
@@ -171,7 +171,7 @@ public final class HealthSubcommand extends Subcommand {
   }
 
   private static boolean isStalled(StatusReply status) {
-    return StatusFlags.decode(status).stalled();
+    return StatusFlag.STALLED.isSetIn(status);
   }
 
   /**

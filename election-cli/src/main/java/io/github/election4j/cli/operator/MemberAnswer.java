@@ -5,10 +5,11 @@
 package io.github.election4j.cli.operator;
 
 import io.github.election4j.Member;
+import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.internal.report.MemberReport;
-import io.github.election4j.internal.report.StatusFlags;
+import io.github.election4j.internal.report.StatusFlag;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.PeersReply;
@@ -43,10 +44,8 @@ record MemberAnswer(
     Optional<Client.NoAnswer> failure,
     boolean replica) {
 
-  static final String LOST_VOTE =
-      "has no vote: its state directory is not the one that the cluster has on record; attach the"
-          + " original disk (never a backup or copy), or run election members replace ID"
-          + " ID=HOST:PORT";
+  static final String CANNOT_SAVE =
+      "cannot write to its state directory, and will fail at the next election; see its log";
 
   private static final String REFUSED = "refused-";
 
@@ -182,6 +181,26 @@ record MemberAnswer(
         .isPresent();
   }
 
+  String describeLostVote() {
+    // The address in the configuration, because this machine may reach the member by another one.
+    String address =
+        ClusterOptions.find(knownMembers(), member.id())
+            .map(Member::address)
+            .filter(known -> !known.isEmpty())
+            .orElse(member.address());
+    return "has no vote: its state directory is not the one that the cluster has on record; attach the original disk (never a backup or copy), or run election members replace %1$s %1$s=%2$s"
+        .formatted(member.id(), address);
+  }
+
+  /** Returns the highest restart number of {@code id} that this member reports, or 0. */
+  long restartNumberOf(String id) {
+    return report().counters().getOrDefault(MemberReport.restartKey(id), 0L);
+  }
+
+  boolean has(StatusFlag flag) {
+    return status.filter(flag::isSetIn).isPresent();
+  }
+
   List<String> problems() {
     Optional<String> diagnosis = peers.flatMap(PeersReply::diagnosis);
     if (diagnosis.isPresent()) {
@@ -206,11 +225,18 @@ record MemberAnswer(
       List<String> reasons = ineligible().stream().map(MemberAnswer::explain).toList();
       remarks.add(member.id() + ": not eligible to lead: " + String.join("; ", reasons));
     }
+    if (has(StatusFlag.CANNOT_SAVE)) {
+      remarks.add(member.id() + ": " + CANNOT_SAVE);
+    }
+    if (has(StatusFlag.WORK_FAILING)) {
+      remarks.add(member.id() + ": a task or job is failing or stuck; see its log");
+    }
     List<String> refused = new ArrayList<>();
     Map<String, Long> counters = report().counters();
     counters.forEach(
         (name, count) -> {
-          if (name.startsWith(REFUSED) && count > 0) {
+          // A healthy network duplicates and reorders messages, so only the JSON counts those.
+          if (name.startsWith(REFUSED) && count > 0 && !name.endsWith("already-heard")) {
             refused.add("%d %s (%s)".formatted(count, explainRefusal(name), name));
           }
         });
@@ -230,7 +256,7 @@ record MemberAnswer(
    * member's diagnosis lists those jobs and tasks.
    */
   boolean isHandingOver() {
-    return status.filter(reply -> StatusFlags.decode(reply).handingOver()).isPresent();
+    return has(StatusFlag.HANDING_OVER);
   }
 
   boolean isIneligible() {
@@ -288,10 +314,12 @@ record MemberAnswer(
     return switch (name) {
       case "minority-bootstrap" ->
           "could bootstrap a second cluster without a majority of the voters if it loses its state;"
-              + " restart it with --joining, or joining(address) in a program";
+              + " when status --all passes, restart it with --joining, or joining(address) in a"
+              + " program";
       case "unlisted-member" ->
           "is in a cluster with a member that is missing from the leader's replica list; check the"
-              + " replica list, and give each application its own group";
+              + " replica list. Each application needs its own group; stop all its replicas to"
+              + " change it";
       case "second-cluster" ->
           "has a replica of another cluster in its replica list, so two leaders may be active; give"
               + " all replicas the same replica list";
@@ -326,7 +354,7 @@ record MemberAnswer(
       case "second-process" -> "from a second process with a member's id";
       case "other-founders" -> "from a member with different initial members";
       case "implausible" -> "with impossible content";
-      case "already-heard" -> "duplicated or out of order";
+
       default -> "for another reason";
     };
   }
@@ -419,6 +447,9 @@ record MemberAnswer(
                 .put("configuration", reply.configuration().id())
                 .put("leaseRemainingMicros", reply.leaseRemainingNanos() / 1_000)
                 .put("roundTripMicros", roundTrip.toNanos() / 1_000));
+    if (has(StatusFlag.WORK_FAILING)) {
+      json.put("workFailing", true);
+    }
     if (peers.isPresent()) {
       Json counters = new Json();
       // For compatibility, the JSON keeps timing and eligibility among the counters, as the wire

@@ -77,7 +77,7 @@ public final class RetireSubcommand extends Subcommand {
     List<String> unknown = without(kept, onRecord);
     if (!unknown.isEmpty()) {
       terminal.printMessage(
-          "election retire: nothing was retired: --all-except names %s, not found in '%s'; correct or remove the name (--list prints the stored groups)"
+          "election retire: nothing was retired: --all-except names %s, not found in '%s'; correct the name, or the group that it means would be retired (--list prints the stored groups)"
               .formatted(GroupNames.some(unknown), state));
       return EXIT_NOT_DONE;
     }

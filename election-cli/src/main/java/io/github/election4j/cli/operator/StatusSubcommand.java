@@ -102,7 +102,10 @@ public final class StatusSubcommand extends Subcommand {
     terminal.print(
         arguments.has("json")
             ? VoterCheck.addTo(report.json(), missing, report.memberCautions()).toString()
-            : report.toText() + "\n" + VoterCheck.verdict(missing, VoterCheck.cautions(report)));
+            : report.toText()
+                + "\n"
+                + VoterCheck.verdict(
+                    missing, VoterCheck.cautions(report), VoterCheck.reservations(report)));
 
     return missing.isEmpty() ? EXIT_DONE : EXIT_NOT_DONE;
   }

@@ -8,6 +8,7 @@ import io.github.election4j.Member;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Table;
 import io.github.election4j.cli.console.Values;
+import io.github.election4j.internal.report.StatusFlag;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ControlReply.PeersReply;
 import io.github.election4j.wire.ControlReply.StatusReply;
@@ -19,10 +20,10 @@ import java.util.stream.Collectors;
 
 /**
  * The check that {@code status --all} applies to one group. The check passes if there is a leader,
- * every voter in the leader's configuration follows that leader and has a valid vote, and stopping
- * any single voter leaves both a majority and an eligible member. A cluster that is too small to
- * keep a majority or an eligible member is exempt from the last requirement, because the check
- * would otherwise never allow a restart.
+ * every voter in the leader's configuration follows that leader, is counted by it and can save a
+ * vote, and stopping any single voter leaves both a majority and an eligible member. A cluster that
+ * is too small to keep a majority or an eligible member is exempt from the last requirement,
+ * because the check would otherwise never allow a restart.
  */
 final class VoterCheck {
 
@@ -72,6 +73,11 @@ final class VoterCheck {
         .flatMap(status -> status.configuration().voters().stream().sorted())
         .filter(id -> answerOf(id, report).isEmpty())
         .forEach(id -> missing.add("'%s' was not checked; %s".formatted(id, remedy)));
+    // This flag reaches remote clients too, but does not say which voter is meant.
+    if (missing.isEmpty()
+        && report.answers().stream().anyMatch(answer -> answer.has(StatusFlag.VOTER_UNCOUNTED))) {
+      missing.add("the leader has accepted no recent reply from a voter; see the leader's log");
+    }
     if (leader.isPresent()) {
       missingMajority(leader.get().configuration(), report).ifPresent(missing::add);
       missing.addAll(missingSuccessor(leader.get().configuration(), report));
@@ -196,10 +202,27 @@ final class VoterCheck {
         .collect(Collectors.joining());
   }
 
+  /** Returns what is wrong without affecting the check, so that the verdict does not hide it. */
+  static List<String> reservations(ClusterReport report) {
+    return report.answers().stream()
+        .filter(answer -> answer.status().isEmpty() || answer.has(StatusFlag.WORK_FAILING))
+        .map(
+            answer ->
+                (answer.status().isEmpty()
+                        ? "'%s' is unreachable, and is not a voter"
+                        : "a task or job of '%s' is failing or stuck")
+                    .formatted(answer.nameOf(answer.member().id())))
+        .toList();
+  }
+
   /** Returns the last lines of the output, which state whether a member can be stopped safely. */
-  static String verdict(List<String> missing, List<String> cautions) {
+  static String verdict(List<String> missing, List<String> cautions, List<String> reservations) {
+    String passed =
+        reservations.isEmpty()
+            ? "Every voter is reachable, and its vote counts"
+            : Table.fit("Every vote counts, but " + String.join("; ", reservations), 2);
     return missing.isEmpty()
-        ? cautionLines(cautions) + "Every voter is reachable, and its vote counts"
+        ? cautionLines(cautions) + passed
         : missing.stream()
             .map(line -> Table.fit("- " + line, 2))
             .collect(Collectors.joining("\n", "Do not stop a member now:\n", ""));
@@ -207,7 +230,13 @@ final class VoterCheck {
 
   private static Optional<String> ownFault(MemberAnswer answer) {
     if (answer.hasLostVote()) {
-      return Optional.of(MemberAnswer.LOST_VOTE);
+      return Optional.of(answer.describeLostVote());
+    }
+    if (answer.has(StatusFlag.CANNOT_SAVE)) {
+      return Optional.of(MemberAnswer.CANNOT_SAVE);
+    }
+    if (answer.has(StatusFlag.NEEDS_ALL_VOTERS)) {
+      return Optional.of("has a minimum quorum that needs every voter; add a voter");
     }
     return answer
         .failure()
@@ -229,6 +258,13 @@ final class VoterCheck {
     Optional<String> trouble = answerOf(leaderId, report).flatMap(view -> view.troubleWith(id));
     if (trouble.isPresent()) {
       return Optional.of("is not counted by the leader: " + trouble.get());
+    }
+    long accepted = answerOf(leaderId, report).orElseThrow().restartNumberOf(id);
+    if (accepted > 0
+        && report.answers().stream().anyMatch(any -> any.restartNumberOf(id) > accepted)) {
+      return Optional.of(
+          "runs on an old copy of its state directory, which a follower refuses; start it with"
+              + " --joining and an empty directory, and run election members replace");
     }
     if (own.role() != MemberRole.FOLLOWER) {
       return Optional.of("is %s; expected follower".formatted(Values.word(own.role())));

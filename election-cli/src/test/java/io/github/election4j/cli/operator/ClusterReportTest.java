@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.internal.report.MemberReport;
-import io.github.election4j.internal.report.StatusFlags;
+import io.github.election4j.internal.report.StatusFlag;
 import io.github.election4j.wire.ControlReply.PeersReply;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.MemberRole;
@@ -104,7 +104,7 @@ class ClusterReportTest {
     MemberAnswer plain = Answers.answer("a", MemberRole.LEADER, 4, "a", 0);
     StatusReply status =
         new StatusReply(
-            new Sender("a", new StatusFlags(false, true).encode(), 0),
+            new Sender("a", StatusFlag.HANDING_OVER.bitIf(true), 0),
             MemberRole.LEADER,
             4,
             Optional.of("a"),

@@ -6,7 +6,10 @@ package io.github.election4j.cli.operator;
 
 import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.Member;
+import io.github.election4j.internal.report.StatusFlag;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
@@ -14,6 +17,7 @@ import io.github.election4j.wire.ControlReply.PeersReply;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.MemberRole;
 import io.github.election4j.wire.PeerReport;
+import io.github.election4j.wire.Sender;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The checks of election status --all")
@@ -201,7 +206,7 @@ class VoterCheckTest {
       "election status --all fails if a configured voter reports that it is an observer, has"
           + " failed, or is in an earlier term")
   void needsFollowers() {
-    assertEquals("'c' " + MemberAnswer.LOST_VOTE, missing(a, b, as("c", MemberRole.OBSERVER, 4)));
+    assertEquals("'c' " + c.describeLostVote(), missing(a, b, as("c", MemberRole.OBSERVER, 4)));
     assertWording("--all: failed", missing(a, b, as("c", MemberRole.FAILED, 4)));
     assertWording("--all: earlier term", missing(a, b, as("c", MemberRole.FOLLOWER, 3)));
   }
@@ -232,5 +237,46 @@ class VoterCheckTest {
     assertWording(
         "--all: no heartbeats",
         missing(a, b, c.with(new PeersReply("c", Optional.of("unheard"), List.of(), Map.of()))));
+  }
+
+  private static MemberAnswer flagged(MemberAnswer answer, StatusFlag flag) {
+    StatusReply own = answer.status().orElseThrow();
+    return MemberAnswer.reached(
+        answer.member(),
+        new StatusReply(
+            new Sender(own.sender().id(), flag.bitIf(true), 0),
+            own.role(),
+            own.term(),
+            own.leader(),
+            own.active(),
+            own.leaseRemainingNanos(),
+            own.configuration()),
+        Duration.ZERO);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CANNOT_SAVE", "VOTER_UNCOUNTED", "NEEDS_ALL_VOTERS"})
+  @DisplayName(
+      "election status --all fails for a fault in the status, which remote clients see too")
+  void failsForFlag(StatusFlag flag) {
+    assertWording("--all: " + flag, missing(flagged(a, flag), b, c));
+  }
+
+  @Test
+  @DisplayName(
+      "The verdict names a failing task and an unreachable non-voter, although the check passes")
+  void verdictAgreesWithTable() {
+    MemberAnswer gone =
+        MemberAnswer.unreachable(
+            Member.of("d", "h:d"),
+            new Client.NoAnswer("connection refused", Optional.empty(), false));
+    ClusterReport report =
+        new ClusterReport(List.of(flagged(a, StatusFlag.WORK_FAILING), b, c, gone));
+
+    assertEquals(List.of(), VoterCheck.missing(report, List.of()));
+    assertTrue(report.toText().contains("a: a task or job is failing or stuck"), report::toText);
+    assertWording(
+        "--all: reservations",
+        VoterCheck.verdict(List.of(), List.of(), VoterCheck.reservations(report)));
   }
 }

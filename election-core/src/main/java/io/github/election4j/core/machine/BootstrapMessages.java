@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /** Builds the operator's messages about founders with different member lists. */
-final class BootstrapMessages {
+public final class BootstrapMessages {
 
   /**
    * The advice for the operator if the cluster is already bootstrapped: new members must join it.
@@ -50,9 +50,15 @@ final class BootstrapMessages {
   }
 
   /** Returns the warning for a founder that has found an existing cluster and waits to be added. */
-  static String waitsToJoin(String self, String peer, String evidence) {
-    return "This member does not bootstrap a cluster, because '%2$s' already has one, which %3$s. It waits to be added. If no leader contacts it, run on the leader's machine: 'election members add %1$s=HOST:PORT', or 'election members replace %1$s %1$s=HOST:PORT' if it has lost its disk, or 'election members move %1$s=HOST:PORT' if its address has changed."
-        .formatted(self, peer, evidence);
+  static String waitsToJoin(Member self, String peer, String evidence) {
+    return "This member does not bootstrap a cluster, because '%2$s' already has one, which %3$s. It waits to be added. If no leader contacts it, run on the leader's machine: 'election members add %4$s', or 'election members replace %1$s %4$s' if it has lost its disk, or 'election members move %4$s' if its address has changed."
+        .formatted(self.id(), peer, evidence, self.id() + "=" + self.address());
+  }
+
+  /** Returns the remedy for a voter that runs with another state directory than its own. */
+  public static String otherDiskAdvice(String id, String address) {
+    return "Attach the original disk (never a backup), or run 'election members replace %1$s %1$s=%2$s'"
+        .formatted(id, address);
   }
 
   /**
@@ -60,7 +66,7 @@ final class BootstrapMessages {
    * list of founders.
    */
   static String waitsForAnswer(Member peer) {
-    return "This member does not bootstrap a cluster until the discovered member '%s' at %s confirms that it has no cluster and no other list of initial members. Start that member, make it reachable, or remove it from the service discovery."
+    return "This member does not bootstrap a cluster until the discovered member '%s' at %s confirms that it has no cluster and no other list of initial members. Start that member, or make it reachable. Remove it from the service discovery only if it has never belonged to a cluster."
         .formatted(peer.id(), peer.address());
   }
 

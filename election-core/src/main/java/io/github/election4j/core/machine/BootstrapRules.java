@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.machine;
 
+import io.github.election4j.Member;
 import io.github.election4j.core.machine.BootstrapState.Disagreement;
 import io.github.election4j.core.machine.RoleState.Candidate;
 import io.github.election4j.core.machine.RoleState.Leader;
@@ -241,7 +242,9 @@ final class BootstrapRules {
    */
   private void waitToJoin(String peer, String evidence, long nowNanos) {
     warnings.warnUnlessReplica(
-        peer, "yielded", BootstrapMessages.waitsToJoin(state.self, peer, evidence));
+        peer,
+        "yielded",
+        BootstrapMessages.waitsToJoin(Member.of(state.self, state.startAddress), peer, evidence));
     state.setBootstrap(BootstrapState.YIELDED);
     if (!state.configuration().equals(Configuration.NONE)) {
       installer.replaceFirst(Configuration.NONE, nowNanos);

@@ -137,7 +137,10 @@ final class ConfigurationInstaller {
         state.self,
         "wiped disk",
         () ->
-            "Member '%1$s' has no vote: its %2$s is not the one that the cluster has on record. Attach the original disk (never a backup), or run 'election members replace %1$s %1$s=HOST:PORT'"
-                .formatted(state.self, state.storage));
+            "Member '%1$s' has no vote: its %2$s is not the one that the cluster has on record. %3$s"
+                .formatted(
+                    state.self,
+                    state.storage,
+                    BootstrapMessages.otherDiskAdvice(state.self, state.startAddress)));
   }
 }

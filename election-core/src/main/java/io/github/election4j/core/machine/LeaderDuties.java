@@ -336,8 +336,18 @@ final class LeaderDuties {
    */
   void stepDownIfLeaseExpired(long nowNanos) {
     if (state.role() instanceof Leader leading && NanoTime.isDue(stepDownAt(leading), nowNanos)) {
+      List<String> silent =
+          state.configuration().voters().stream()
+              .filter(id -> !id.equals(state.self))
+              .filter(
+                  id -> NanoTime.isDue(leading.progress().leaseEndNanos(id, nowNanos), nowNanos))
+              .sorted()
+              .toList();
       stepDown.stepDown(
-          nowNanos, Cause.LEASE_ENDED, "its lease expired without replies from a quorum");
+          nowNanos,
+          Cause.LEASE_ENDED,
+          "its lease expired without replies from a quorum"
+              + (silent.isEmpty() ? "" : " (missing: " + String.join(", ", silent) + ")"));
     }
   }
 

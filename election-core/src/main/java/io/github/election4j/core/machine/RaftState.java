@@ -36,6 +36,9 @@ final class RaftState {
    */
   volatile String self;
 
+  /** The address with which this node was started, for advice to the operator. */
+  final String startAddress;
+
   final String storage;
   final boolean replica;
   private final boolean firstTermFromClock;
@@ -100,6 +103,7 @@ final class RaftState {
       Configuration founders,
       RandomGenerator random) {
     this.self = identity.self().id();
+    startAddress = identity.self().address();
     this.storage = identity.storage();
     this.replica = identity.replica();
     this.firstTermFromClock = identity.firstTermFromClock();

@@ -264,12 +264,7 @@ final class SenderCheck {
     if (!hasRecordedIdentity(member.get(), sender)) {
       return Verdict.WRONG_IDENTITY;
     }
-    Optional<Long> newer = state.incarnations().newerThan(sender);
-    if (newer.isPresent()) {
-      warnOfStale(sender, newer.get(), caller);
-      return Verdict.STALE_INCARNATION;
-    }
-    return Verdict.GRANTED;
+    return state.incarnations().isStale(sender) ? Verdict.STALE_INCARNATION : Verdict.GRANTED;
   }
 
   /**
@@ -324,20 +319,6 @@ final class SenderCheck {
     return member.isIdentified() && member.identity() != ConfigurationMember.VOLATILE_IDENTITY;
   }
 
-  private void warnOfStale(Sender sender, long known, Input.Caller caller) {
-    warnings.warnOnceFor(
-        sender.id(),
-        "incarnation ",
-        Long.toString(known),
-        "Messages of member '%s' from %s are refused: they carry restart number %d, but restart number %d was already seen (member address: %s). An older process still runs, or its state directory is a copy. Stop that process."
-            .formatted(
-                sender.id(),
-                caller.address(),
-                sender.incarnation(),
-                known,
-                addressOf(sender.id())));
-  }
-
   private void warnOfDuplicate(Sender sender, Input.Caller caller) {
     warnings.warnOnce(
         sender.id(),
@@ -373,8 +354,9 @@ final class SenderCheck {
       warnings.warnUnlessReplica(
           sender.id(),
           "identity",
-          "The vote of member '%1$s' does not count: its state directory is not the one on record. Attach its original disk (never a backup), or run 'election members replace %1$s %1$s=HOST:PORT'"
-              .formatted(sender.id()));
+          "The vote of member '%1$s' does not count: its state directory is not the one on record. %2$s"
+              .formatted(
+                  sender.id(), BootstrapMessages.otherDiskAdvice(sender.id(), member.address())));
     }
     return known;
   }

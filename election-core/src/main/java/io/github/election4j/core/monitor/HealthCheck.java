@@ -9,6 +9,7 @@ import io.github.election4j.ElectionHealth.Condition;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
+import io.github.election4j.PeerStatus.Kind;
 import io.github.election4j.Role;
 import io.github.election4j.core.driver.context.Eligibility;
 import io.github.election4j.core.machine.Configurations;
@@ -134,12 +135,19 @@ final class HealthCheck {
     if (missingVoters(view, others) > 0 && !absent.isEmpty()) {
       return Optional.of(
           OperatorMessages.waitingFor(
-              absent,
-              configuration.members().size(),
-              others.stream()
-                  .anyMatch(
-                      peer ->
-                          absent.contains(peer.member().id()) && peer.sinceContact().isPresent())));
+                  absent,
+                  configuration.members().size(),
+                  others.stream()
+                      .anyMatch(
+                          peer ->
+                              absent.contains(peer.member().id())
+                                  && peer.sinceContact().isPresent()))
+              + others.stream()
+                  .filter(peer -> absent.contains(peer.member().id()))
+                  .filter(
+                      peer -> peer.trouble().filter(why -> why.kind() != Kind.REFUSED).isPresent())
+                  .map(peer -> " " + OperatorMessages.describe(peer))
+                  .collect(Collectors.joining()));
     }
     return Optional.of(
         ineligible.contains(Eligibility.Reason.APPLICATION)
@@ -200,8 +208,9 @@ final class HealthCheck {
   ElectionHealth health(NodeView view) {
     long now = clock.nanoTime();
     Condition condition = condition(view, leaderSilence.isLongSilent(now), now);
-    if (condition == Condition.WELL && !replica && hasLostVote(view)) {
-      return new ElectionHealth(Condition.JOINING, leads(view) + ". " + OperatorMessages.OWN_DISK);
+    if (condition == Condition.WELL && hasLostVote(view)) {
+      return new ElectionHealth(
+          Condition.JOINING, leads(view) + ". " + OperatorMessages.ownDisk(self.get()));
     }
     if (condition == Condition.WELL && awaitsConfiguration(view)) {
       return new ElectionHealth(
@@ -227,8 +236,10 @@ final class HealthCheck {
   }
 
   /** The machine makes a voter an observer if it runs with another state directory. */
-  private boolean hasLostVote(NodeView view) {
-    return view.role() == Role.OBSERVER && view.cluster().configuration().isVoter(self.get().id());
+  boolean hasLostVote(NodeView view) {
+    return !replica
+        && view.role() == Role.OBSERVER
+        && view.cluster().configuration().isVoter(self.get().id());
   }
 
   /**
@@ -268,7 +279,8 @@ final class HealthCheck {
       return Condition.NO_LEADER;
     }
     if (Configurations.isDiscoveryInProgress(view.cluster().configuration())) {
-      return Condition.LEADER_NOT_ACTIVE;
+      // The leader may be active already, because the end of the bootstrap reaches followers later.
+      return Condition.JOINING;
     }
     return silent ? Condition.LEADER_UNHEARD : Condition.WELL;
   }
@@ -351,12 +363,12 @@ final class HealthCheck {
             .isPresent();
     return OperatorMessages.otherFounders(view)
         + troubled.map(peer -> " " + OperatorMessages.describe(peer)).collect(Collectors.joining())
-        + (otherDisk ? " " + OperatorMessages.OWN_DISK : "");
+        + (otherDisk ? " " + OperatorMessages.ownDisk(self.get()) : "");
   }
 
   private String withLeader(Leader leader, Configuration configuration) {
     return Configurations.isDiscoveryInProgress(configuration)
-        ? "'%s' leads term %d, but is not active until all %d initial members have stored the member list."
+        ? "'%s' leads term %d. This member waits for the end of the bootstrap, for which all %d initial members must store the member list."
             .formatted(leader.id(), leader.term(), configuration.members().size())
         : OperatorMessages.unreached(self.get(), leader, configuration);
   }

@@ -6,6 +6,7 @@ package io.github.election4j.core.monitor;
 
 import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionCounters.Events;
+import io.github.election4j.ElectionCounters.Refusal;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionHealth;
 import io.github.election4j.ElectionSettings;
@@ -27,10 +28,12 @@ import io.github.election4j.core.machine.BootstrapOptions;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Effect;
+import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.replicas.explain.Caution;
+import io.github.election4j.internal.report.MemberReport;
 import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.internal.work.WorkHost;
@@ -52,6 +55,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -101,6 +105,8 @@ public final class Monitor implements GroupListener {
   private volatile Optional<LeaderWork> work = Optional.empty();
   private volatile Optional<BootstrapWarnings> bootstrapWarnings = Optional.empty();
   private volatile Optional<ReplicaCondition> replica = Optional.empty();
+  private volatile Supplier<Optional<String>> diskCheck = Optional::empty;
+  private volatile Optional<String> diskFault = Optional.empty();
 
   /** When the write in flight began. */
   private volatile OptionalLong writingSince = OptionalLong.empty();
@@ -109,6 +115,7 @@ public final class Monitor implements GroupListener {
   private OptionalLong campaignSince = OptionalLong.empty();
   private OptionalLong handOverSince = OptionalLong.empty();
   private boolean ineligibleForOwnReason;
+  private boolean hasLostVote;
 
   /** The latest term whose hand-over was logged. Used by the timer's thread only. */
   private long loggedHandOverTerm = -1;
@@ -159,6 +166,11 @@ public final class Monitor implements GroupListener {
   public void readTasksFrom(LeaderWork source) {
     health.setAwaitedByHandOver(source::awaitedByHandOver);
     work = Optional.of(source);
+  }
+
+  /** Called once, before the driver starts. {@code check} is polled once a second. */
+  public void readDiskFaultFrom(Supplier<Optional<String>> check) {
+    diskCheck = check;
   }
 
   /**
@@ -247,6 +259,44 @@ public final class Monitor implements GroupListener {
     return health.handOver(sources.view().current()).isPresent();
   }
 
+  public boolean hasDiskFault() {
+    return diskFault.isPresent();
+  }
+
+  /**
+   * Whether this member leads, and has accepted no reply of some voter within an election timeout.
+   */
+  public boolean hasUncountedVoter() {
+    long sinceNanos = clock.nanoTime() - thresholds.electionTimeoutNanos();
+    return sources.view().current().role() == Role.LEADER
+        && voters().anyMatch(peer -> !peer.wasCountedAfter(sinceNanos));
+  }
+
+  /**
+   * The highest restart number that this member has seen of each persistent voter, by its key in a
+   * {@link MemberReport}. A leader that has restarted accepts an old copy of a directory which a
+   * follower would refuse, and only a comparison of these numbers reveals that.
+   */
+  public Map<String, Long> restartNumbers() {
+    return voters()
+        .filter(
+            peer ->
+                replica.isEmpty()
+                    && Configurations.records(configuration(), peer.id(), peer.identity()))
+        .collect(
+            Collectors.toMap(
+                peer -> MemberReport.restartKey(peer.id()), PeerStats::incarnation, Math::max));
+  }
+
+  private Stream<PeerStats> voters() {
+    return peers.all().stream().filter(peer -> configuration().isVoter(peer.id()));
+  }
+
+  /** See {@link ReplicaCondition#isAlone}. False for a member that is no replica. */
+  public boolean isAlone() {
+    return replica.filter(ReplicaCondition::isAlone).isPresent();
+  }
+
   private ElectionCounters counters() {
     return metrics.counters(transportCounters(), latency.writes(), sources.events().get());
   }
@@ -254,15 +304,16 @@ public final class Monitor implements GroupListener {
   public ElectionHealth health() {
     ElectionHealth plain = health.health(sources.view().current());
     ElectionHealth found = work.map(source -> source.addTo(plain)).orElse(plain);
-    return new ElectionHealth(found.condition(), log.withNames(found.detail()));
+    String disk = diskFault.map(fault -> OperatorMessages.diskFault(fault) + " ").orElse("");
+    return new ElectionHealth(found.condition(), log.withNames(disk + found.detail()));
   }
 
   /**
    * The names of the cautions that hold now. They do not affect the condition of {@link #health}.
    */
   public List<String> cautions() {
-    Configuration current = sources.view().current().cluster().configuration();
-    return bootstrapWarnings.filter(bootstrap -> bootstrap.appliesTo(current)).isPresent()
+
+    return bootstrapWarnings.filter(bootstrap -> bootstrap.appliesTo(configuration())).isPresent()
         ? List.of(BootstrapWarnings.CAUTION)
         : health.cautions().stream().map(caution -> caution.kind().key()).toList();
   }
@@ -299,6 +350,27 @@ public final class Monitor implements GroupListener {
     }
   }
 
+  /** That a reply has arrived proves too little: a voter counts only if the machine accepts it. */
+  @Override
+  public void onStep(Input input, long nowNanos, List<Effect> effects) {
+    if (input instanceof Input.ReplyReceived received) {
+      if (effects.contains(new Effect.ReplyRefused(Refusal.EARLIER_START))) {
+        onStale(received.peer(), received.reply().header().round(), "its address");
+      } else if (received.reply().granted()
+          && effects.stream().noneMatch(Effect.ReplyRefused.class::isInstance)) {
+        peers.find(received.peer()).ifPresent(peer -> peer.onCounted(nowNanos));
+      }
+    }
+  }
+
+  private void onStale(String id, long round, String origin) {
+    Optional<PeerStats> peer = peers.find(id);
+    if (peer.isPresent() && peer.get().onStale(round, clock.nanoTime())) {
+      Optional<Member> member = configuration().member(id).map(Configurations::member);
+      member.ifPresent(known -> warn("stale " + id, OperatorMessages.stale(known, origin)));
+    }
+  }
+
   @Override
   public void onEffect(Effect effect) {
     switch (effect) {
@@ -330,6 +402,10 @@ public final class Monitor implements GroupListener {
   @Override
   public void onPublished(NodeView view) {
     leaderSilence.onRole(view.role(), clock.nanoTime());
+    if (hasLostVote && view.role() == Role.FOLLOWER) {
+      log.info("vote counts", "The vote of this member counts again.");
+    }
+    hasLostVote = health.hasLostVote(view) || (hasLostVote && view.role() == Role.OBSERVER);
   }
 
   @Override
@@ -418,6 +494,7 @@ public final class Monitor implements GroupListener {
     long now = clock.nanoTime();
     NodeView view = sources.view().current();
     silenceWarnings.check(view, now);
+    checkDisk();
     Optional<String> handOver = health.handOver(view);
     if (handOver.isPresent() && view.term() != loggedHandOverTerm) {
       loggedHandOverTerm = view.term();
@@ -429,6 +506,16 @@ public final class Monitor implements GroupListener {
     OptionalLong since = writingSince;
     if (since.isPresent()) {
       latency.onWritePending(now - since.getAsLong());
+    }
+  }
+
+  private void checkDisk() {
+    boolean before = hasDiskFault();
+    diskFault = diskCheck.get();
+    if (!before) {
+      diskFault.ifPresent(fault -> warn("disk fault", OperatorMessages.diskFault(fault)));
+    } else if (!hasDiskFault()) {
+      log.info("disk works", "The state directory can be written again.");
     }
   }
 
@@ -449,6 +536,9 @@ public final class Monitor implements GroupListener {
     peers
         .find(sender.id())
         .ifPresent(stats -> stats.onRequest(sender, origin, verdict, clock.nanoTime()));
+    if (verdict == Verdict.STALE_INCARNATION) {
+      onStale(sender.id(), request.header().round(), origin);
+    }
     if (!isRefusedStretch(request, verdict)) {
       metrics.onRequestAnswered(request, verdict);
     }
@@ -511,6 +601,10 @@ public final class Monitor implements GroupListener {
     sources.observations().accept(observation);
   }
 
+  private Configuration configuration() {
+    return sources.view().current().cluster().configuration();
+  }
+
   private long term() {
     return sources.view().current().term();
   }
@@ -561,6 +655,7 @@ public final class Monitor implements GroupListener {
     @Override
     public void onBeatConfirmed(long sentNanos, long nowNanos) {
       stats.onRoundTrip(nowNanos - sentNanos, nowNanos);
+      stats.onCounted(nowNanos);
       metrics.onBeatConfirmed();
       checkRoundTrip(nowNanos - sentNanos);
     }

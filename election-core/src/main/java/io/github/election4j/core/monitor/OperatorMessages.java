@@ -12,6 +12,7 @@ import io.github.election4j.core.driver.context.Delay;
 import io.github.election4j.core.driver.context.Eligibility;
 import io.github.election4j.core.driver.context.TimesInForce;
 import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.BootstrapMessages;
 import io.github.election4j.core.machine.BootstrapOptions;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Configurations;
@@ -49,16 +50,6 @@ public final class OperatorMessages {
   private static final int MAX_NAMED = 5;
 
   private static final int MAX_JOB_NAME_BYTES = 100;
-
-  /** The remedy for a voter that runs with another state directory than its own. */
-  static final String OTHER_DISK_ADVICE =
-      "Attach the original disk (never a backup), or run 'election members replace ID"
-          + " ID=HOST:PORT'";
-
-  static final String OWN_DISK =
-      "This member has no vote: its state directory is not the one that the cluster has on record. "
-          + OTHER_DISK_ADVICE
-          + ".";
 
   private OperatorMessages() {}
 
@@ -105,7 +96,7 @@ public final class OperatorMessages {
         .collect(Collectors.joining(" "));
   }
 
-  static String format(Collection<Member> members, String separator) {
+  public static String format(Collection<Member> members, String separator) {
     return members.stream()
         .map(member -> member.id() + "=" + member.address())
         .collect(Collectors.joining(separator));
@@ -135,6 +126,21 @@ public final class OperatorMessages {
 
   // ---- members and founders
 
+  static String ownDisk(Member self) {
+    return "This member has no vote: its state directory is not the one that the cluster has on record. %s."
+        .formatted(BootstrapMessages.otherDiskAdvice(self.id(), self.address()));
+  }
+
+  static String diskFault(String fault) {
+    return "This member cannot save a vote, and will fail at the next election: %s. Stop no other member until the disk works again."
+        .formatted(fault);
+  }
+
+  static String stale(Member peer, String origin) {
+    return "Messages of member '%1$s' from %2$s are refused, and their votes do not count, because they keep arriving with an earlier restart number than was already seen. Stop no other member. If an older process still runs beside the current one, stop that process. Otherwise the state directory is a backup or a copy: start '%1$s' as a joining member with an empty directory, and run: election members replace %1$s %3$s"
+        .formatted(peer.id(), origin, arguments(List.of(peer)));
+  }
+
   /**
    * Compares the members given at the start with those on record, which count from the first start
    * on. Empty if they are the same, and for a joining member, which was given none.
@@ -155,12 +161,12 @@ public final class OperatorMessages {
     }
     String recovery =
         plan.seams().storage() instanceof Storage.Directory where
-            ? ". If a majority of the stored members is permanently lost, stop all members and run:"
-                + " "
+            ? ". If a majority of the stored members is permanently lost, follow 'election recover"
+                + " --help': stop all members, and run on one survivor: "
                 + recover(where.directory(), given)
             : "";
     return Optional.of(
-        "The members given at the start (%s) are ignored, because they differ from the stored configuration %s (%s). Correct the options, or change the running cluster with: %s%s"
+        "The members given at the start (%s) are ignored, because they differ from the stored configuration %s (%s). Correct the options. Only if the cluster is meant to have the given members, change it with: %s%s"
             .formatted(
                 format(given, " "),
                 onRecord.id(),
@@ -178,12 +184,12 @@ public final class OperatorMessages {
               "expected number of members (%d)".formatted(discovered.count());
         };
     List<Member> voters = Configurations.of(current).stream().filter(Member::voter).toList();
-    return "If this member loses its state, the %s in its options can cause it to bootstrap a second cluster without a majority of the current voters (%s), and two leaders could be active. Restart it with --joining and only itself in --member, without --expect and --discover; in a program, with joining(address). If it must bootstrap new groups, give it the current members or their number instead."
+    return "If this member loses its state, the %s in its options can cause it to bootstrap a second cluster without a majority of the current voters (%s), and two leaders could be active. When 'election status --all' passes, restart it with --joining and only itself in --member, without --expect and --discover; in a program, with joining(address). If it must bootstrap new groups, give it the current members or their number instead."
         .formatted(given, format(voters, " "));
   }
 
   static String joiner(Member self) {
-    return "Member '%s' is waiting to join a cluster, and no leader has contacted it. To bootstrap a new cluster, start its members with the full member list, not as joining members. To add this member to a running cluster, run: election members add %s --member LEADER=HOST:PORT"
+    return "Member '%s' is waiting to join a cluster, and no leader has contacted it. To bootstrap a new cluster, and only if none has ever existed, start all members with the full member list, not as joining members. To add this member to a running cluster, run: election members add %s --member LEADER=HOST:PORT"
         .formatted(self.id(), arguments(List.of(self)));
   }
 
@@ -383,7 +389,7 @@ public final class OperatorMessages {
     return switch (delay.kind()) {
       case TIMER -> "a timer woke up %s ms late".formatted(millis);
       case QUORUM -> "a quorum replied %s ms late".formatted(millis);
-      case EXPIRY -> "a lease expired after a delay of more than %s ms".formatted(millis);
+      case EXPIRY -> "a lease expired when no quorum had replied for %s ms".formatted(millis);
       case LEADER -> "no heartbeat arrived from the previous leader for %s ms".formatted(millis);
       case ELECTIONS -> "this process runs many elections";
       case NONE -> "no delay was measured";

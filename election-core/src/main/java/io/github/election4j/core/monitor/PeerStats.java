@@ -19,6 +19,14 @@ import java.util.Optional;
  * messages that came at the same time.
  */
 final class PeerStats {
+  /**
+   * How many stale messages prove that a process keeps sending. A message counts only if it has a
+   * new round and follows the previous one within these gaps, so duplicates and bursts do not.
+   */
+  private static final int LASTING_STALE = 4;
+
+  private static final long MIN_STALE_GAP_NANOS = 500_000_000L;
+  private static final long MAX_STALE_GAP_NANOS = 30_000_000_000L;
 
   private final String id;
   private final RoundTrips roundTrips = new RoundTrips();
@@ -44,6 +52,20 @@ final class PeerStats {
 
   private volatile long requestNanos;
 
+  /** The highest incarnation that was seen with {@link #identity}. */
+  private volatile long incarnation;
+
+  /** The messages from an earlier incarnation. Only steps write these fields. */
+  private volatile int staleCount;
+
+  private volatile long staleNanos;
+  private long staleRound;
+
+  /** When the state machine last accepted a reply as a grant. */
+  private volatile boolean counted;
+
+  private volatile long countedNanos;
+
   PeerStats(String id) {
     this.id = id;
   }
@@ -67,15 +89,50 @@ final class PeerStats {
       // A peer that grants a request agrees with this member, so our earlier refusal is outdated.
       verdictGiven = Verdict.GRANTED;
     }
-    identity = reply.header().sender().identity();
+    onSender(reply.header().sender());
     failure = Optional.empty();
     replied = true;
+  }
+
+  private void onSender(Sender sender) {
+    incarnation = Math.max(sender.incarnation(), sender.identity() == identity ? incarnation : 0);
+    identity = sender.identity();
+  }
+
+  void onCounted(long nowNanos) {
+    countedNanos = nowNanos;
+    counted = true;
+  }
+
+  /** Records a message from an earlier incarnation. Returns true once, when such messages last. */
+  boolean onStale(long round, long nowNanos) {
+    if (staleCount > 0 && (round == staleRound || nowNanos - staleNanos < MIN_STALE_GAP_NANOS)) {
+      return false;
+    }
+    int count = nowNanos - staleNanos > MAX_STALE_GAP_NANOS ? 1 : staleCount + 1;
+    staleCount = count;
+    staleRound = round;
+    staleNanos = nowNanos;
+    return count == LASTING_STALE;
+  }
+
+  /** Whether stale messages have lasted, and no other message has come much later. */
+  boolean isStale() {
+    return staleCount >= LASTING_STALE && contactNanos - staleNanos < 2 * MIN_STALE_GAP_NANOS;
+  }
+
+  long incarnation() {
+    return incarnation;
+  }
+
+  boolean wasCountedAfter(long nanos) {
+    return counted && countedNanos - nanos > 0;
   }
 
   void onRequest(Sender sender, String origin, Verdict verdict, long nowNanos) {
     requestNanos = nowNanos;
     requestOrigin = origin;
-    identity = sender.identity();
+    onSender(sender);
     verdictGiven = verdict;
     onContact(nowNanos);
   }

@@ -8,6 +8,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.github.election4j.PeerStatus.Kind;
 import io.github.election4j.PeerStatus.Trouble;
+import io.github.election4j.core.machine.BootstrapMessages;
+import io.github.election4j.core.replicas.facts.Silence;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.Verdict;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.net.PortUnreachableException;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.Locale;
@@ -30,12 +33,6 @@ public final class PeerTroubles {
 
   private static final Pattern CAPITALIZED_WORD = Pattern.compile("[A-Z][a-z]+ ");
 
-  private static final Trouble OTHER_DISK =
-      new Trouble(
-          Kind.OTHER_DISK,
-          "no vote: its state directory is not the one that the cluster has on record. "
-              + OperatorMessages.OTHER_DISK_ADVICE);
-
   private static final Trouble FOUNDERS_DIFFER =
       new Trouble(Kind.FOUNDERS_DIFFER, "its initial members differ from this member's");
 
@@ -50,15 +47,20 @@ public final class PeerTroubles {
     if (member.isIdentified()
         && identity != ConfigurationMember.UNKNOWN_IDENTITY
         && identity != member.identity()) {
-      return Optional.of(OTHER_DISK);
+      return otherDisk(member);
     }
-    return ofVerdictGiven(stats.verdictGiven())
-        .or(() -> ofVerdictReceived(stats.verdictReceived()));
+    if (stats.isStale()) {
+      return trouble(
+          Kind.STALE_INCARNATION,
+          "its state directory is an old copy, or an older process still runs; see the log");
+    }
+    return ofVerdictGiven(member, stats).or(() -> ofVerdictReceived(stats.verdictReceived()));
   }
 
   /** Why a call has failed, in a few words for a message. */
   public static String describe(IOException failure) {
-    return trouble(failure).detail();
+    Trouble trouble = trouble(failure);
+    return trouble.kind() == Kind.REFUSED ? Silence.NOTHING_LISTENS : trouble.detail();
   }
 
   /** The same trouble between replicas, where no operator attaches disks or adds members. */
@@ -71,12 +73,17 @@ public final class PeerTroubles {
     };
   }
 
-  private static Optional<Trouble> ofVerdictGiven(Verdict verdict) {
-    return switch (verdict) {
-      case WRONG_IDENTITY -> Optional.of(OTHER_DISK);
-      case STALE_INCARNATION ->
-          trouble(
-              Kind.STALE_INCARNATION, "two processes use its member id. Stop the older process");
+  private static Optional<Trouble> otherDisk(ConfigurationMember member) {
+    return trouble(
+        Kind.OTHER_DISK,
+        "no vote: its state directory is not the one that the cluster has on record. "
+            + BootstrapMessages.otherDiskAdvice(member.id(), member.address()));
+  }
+
+  private static Optional<Trouble> ofVerdictGiven(ConfigurationMember member, PeerStats stats) {
+    return switch (stats.verdictGiven()) {
+      case WRONG_IDENTITY -> otherDisk(member);
+
       case FOUNDERS_DIFFER -> Optional.of(FOUNDERS_DIFFER);
       default -> Optional.empty();
     };
@@ -88,17 +95,15 @@ public final class PeerTroubles {
           trouble(
               Kind.OTHER_DISK,
               "it refuses this member, whose state directory is not the one that the cluster has on"
-                  + " record. "
-                  + OperatorMessages.OTHER_DISK_ADVICE);
+                  + " record");
       case STALE_INCARNATION ->
-          trouble(
-              Kind.STALE_INCARNATION,
-              "it knows a newer process with this member's id. Stop one of the two");
+          trouble(Kind.STALE_INCARNATION, "it knows a newer process with this member's id");
       case FOUNDERS_DIFFER -> Optional.of(FOUNDERS_DIFFER);
       case NOT_A_MEMBER ->
           trouble(
               Kind.NOT_A_MEMBER,
-              "it does not know this member. Add this member with 'election members add'");
+              "it does not know this member. Unless this member was removed on purpose, add it with"
+                  + " 'election members add'");
       case NOT_A_VOTER -> trouble(Kind.OTHER, "it is a non-voting member");
       default -> Optional.empty();
     };
@@ -135,7 +140,11 @@ public final class PeerTroubles {
       case ForeignPeerException foreign ->
           Optional.of(foreign.isOfOtherGroup() ? Kind.OTHER_GROUP : Kind.OTHER_MEMBER);
       case ConnectException late when isTimeout(late) -> Optional.of(Kind.TIMED_OUT);
+      // HttpClient wraps every failure to connect in a ConnectException.
+      case ConnectException wrapper when wrapper.getCause() instanceof UnresolvedAddressException ->
+          Optional.empty();
       case ConnectException refused -> Optional.of(Kind.REFUSED);
+      case PortUnreachableException refused -> Optional.of(Kind.REFUSED);
       case InterruptedIOException late -> Optional.of(Kind.TIMED_OUT);
       case TimeoutException late -> Optional.of(Kind.TIMED_OUT);
       case NoRouteToHostException unreachable -> Optional.of(Kind.NO_ROUTE);

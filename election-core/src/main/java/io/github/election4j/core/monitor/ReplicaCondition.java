@@ -21,4 +21,7 @@ public interface ReplicaCondition {
 
   /** Whether the cluster is full, or the replica has had no leader for its bootstrap wait. */
   boolean isStalled();
+
+  /** Whether no other replica has ever called or answered this replica. */
+  boolean isAlone();
 }

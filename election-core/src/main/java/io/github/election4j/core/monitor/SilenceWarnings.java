@@ -23,13 +23,17 @@ import java.util.function.Supplier;
 /**
  * Reports a peer that has not answered for long, a leader that is not heard, and an own address
  * that differs from the configuration. Every start and deployment causes silences, so a silence is
- * first logged at INFO, and causes a warning when it has outlasted a {@link SlowRestart}. Its end
- * needs no operator, and is only logged. Used by the timer's thread only.
+ * first logged at INFO, and causes a warning when it has outlasted a {@link SlowRestart}, or {@link
+ * #LOST_LEADER_NANOS} if a leader was lost. Its end needs no operator, and is only logged. Used by
+ * the timer's thread only.
  */
 final class SilenceWarnings {
 
   /** Whoever has started a member wants to know soon why it has no leader. */
   private static final long FIRST_LEADER_NANOS = 2_000_000_000L;
+
+  /** No start or deployment leaves a running cluster without a leader for this long. */
+  private static final long LOST_LEADER_NANOS = 15_000_000_000L;
 
   private final Supplier<Member> self;
   private final LongSupplier longSilenceNanos;
@@ -48,7 +52,7 @@ final class SilenceWarnings {
   /** The known leader whose silence was reported. */
   private Optional<Leader> unheard = Optional.empty();
 
-  /** How many checks in a row have found the leader silent, and silent beyond a slow restart. */
+  /** How many checks in a row have found the leader silent, and silent for abnormally long. */
   private int silentChecks;
 
   private int overdueChecks;
@@ -99,10 +103,13 @@ final class SilenceWarnings {
     long silenceNanos = leaderSilence.silenceNanos(nowNanos);
     boolean starting = leaderSilence.awaitsFirstLeader();
     boolean silent = leaderSilence.isLongSilent(nowNanos);
-    long normalNanos = SlowRestart.NANOS + (starting ? health.bootstrapWaitNanos() : 0);
+    long normalNanos =
+        starting ? SlowRestart.NANOS + health.bootstrapWaitNanos() : LOST_LEADER_NANOS;
+    boolean leaderless =
+        silent || (!starting && view.role() != Role.LEADER && view.leader().isEmpty());
     silentChecks =
         silent || (starting && silenceNanos >= FIRST_LEADER_NANOS) ? silentChecks + 1 : 0;
-    overdueChecks = silent && silenceNanos >= normalNanos ? overdueChecks + 1 : 0;
+    overdueChecks = leaderless && silenceNanos >= normalNanos ? overdueChecks + 1 : 0;
     // Not at the first check, because a process that was paused could not hear anybody.
     if (overdueChecks == 2) {
       unheard = view.leader();

@@ -38,15 +38,17 @@ final class Thresholds {
     inForce = times;
   }
 
+  long electionTimeoutNanos() {
+    return inForce.timing().maxElectionTimeout().toNanos();
+  }
+
   long longSilenceNanos() {
-    return LONG_SILENCE_TIMEOUTS * inForce.timing().maxElectionTimeout().toNanos();
+    return LONG_SILENCE_TIMEOUTS * electionTimeoutNanos();
   }
 
   /** The silence after which a leader is missing. Ten timeouts at the ceiling would be 40 s. */
   long longLeaderSilenceNanos() {
-    return Math.max(
-        configuredSilenceNanos,
-        STRETCHED_NO_LEADER_TIMEOUTS * inForce.timing().maxElectionTimeout().toNanos());
+    return Math.max(configuredSilenceNanos, STRETCHED_NO_LEADER_TIMEOUTS * electionTimeoutNanos());
   }
 
   /** How late a reply may be before the lease from the heartbeat before ends. */

@@ -7,66 +7,40 @@ package io.github.election4j.core.runtime;
 import static java.util.Objects.requireNonNullElse;
 
 import io.github.election4j.ElectionException;
-import io.github.election4j.ElectionStatus;
 import io.github.election4j.Leader;
 import io.github.election4j.NotLeaderException;
-import io.github.election4j.PeerStatus;
-import io.github.election4j.PeerStatus.Kind;
-import io.github.election4j.PeerStatus.RoundTrip;
-import io.github.election4j.core.driver.context.Eligibility;
-import io.github.election4j.core.driver.context.TimesInForce;
 import io.github.election4j.core.machine.Configurations;
-import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.OperatorMessages;
-import io.github.election4j.internal.report.MemberReport;
-import io.github.election4j.internal.report.StatusFlags;
 import io.github.election4j.spi.RequestHandler.Answer;
 import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.Speaker;
-import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply;
 import io.github.election4j.wire.ControlReply.OrderReply;
 import io.github.election4j.wire.ControlReply.Outcome;
-import io.github.election4j.wire.ControlReply.PeersReply;
-import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.ControlRequest;
-import io.github.election4j.wire.MemberRole;
-import io.github.election4j.wire.PeerReport;
-import io.github.election4j.wire.Sender;
-import io.github.election4j.wire.WireCodec;
-import io.github.election4j.wire.WireLimits;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 
 /** Answers the queries of operators, and executes their commands if their origin is allowed. */
 final class AdminHandler {
 
-  /**
-   * If a reply is too large, voters with a trouble are omitted last, because {@code status --all}
-   * must see them.
-   */
-  private static final Comparator<PeerStatus> ORDER_OF_OMISSION =
-      Comparator.comparing(peer -> peer.member().voter() && peer.trouble().isPresent());
-
   private final DefaultElection election;
   private final Components parts;
+  private final StatusQueries queries;
 
   AdminHandler(DefaultElection election) {
     this.election = election;
     parts = election.parts();
+    queries = new StatusQueries(parts.view(), parts.monitor(), parts.driver());
   }
 
   void receive(ControlRequest request, Origin origin, Answer answer) {
     switch (request) {
-      case ControlRequest.StatusRequest ignored -> answer.reply(status(origin));
+      case ControlRequest.StatusRequest ignored ->
+          answer.reply(queries.status(origin.loopback() || isOperator(origin)));
       case ControlRequest.PeersRequest ignored -> answer.reply(peers(origin));
       // A command blocks, so the transport gives it a thread.
       default -> answer.workOut(() -> authorizeAndExecute(request, origin));
@@ -77,88 +51,11 @@ final class AdminHandler {
     return origin.speaker() instanceof Speaker.Proved proved && proved.operator();
   }
 
-  // ---- queries
-
-  /**
-   * The status for everybody. Identities are not shown, because they tell a member from an
-   * impostor. Addresses are shown on the member's own machine, and to a proved operator.
-   */
-  private StatusReply status(Origin origin) {
-    NodeView view = parts.view().current();
-    long remainingNanos = parts.view().remainingNanos(view.term());
-    boolean showAddresses = origin.loopback() || isOperator(origin);
-    StatusFlags flags =
-        new StatusFlags(parts.monitor().isStalled(), parts.monitor().isHandingOver());
-    return new StatusReply(
-        new Sender(parts.self(), flags.encode(), ConfigurationMember.UNKNOWN_IDENTITY),
-        MemberRole.valueOf(view.role().name()),
-        view.term(),
-        view.leader().map(Leader::id),
-        remainingNanos > 0,
-        Math.min(remainingNanos, WireLimits.MAX_PROMISE_NANOS),
-        view.cluster()
-            .configuration()
-            .mapMembers(
-                member ->
-                    new ConfigurationMember(
-                        member.id(),
-                        showAddresses ? member.address() : "",
-                        member.priority(),
-                        member.voter(),
-                        ConfigurationMember.UNKNOWN_IDENTITY)));
-  }
-
-  /** How this member sees the others; for operators only, because it shows their addresses. */
+  /** For operators only, because the reply shows the addresses of the other members. */
   private ControlReply peers(Origin origin) {
-    if (!isAllowed(origin)) {
-      return reply(Outcome.NOT_ALLOWED, describeAllowed());
-    }
-    ElectionStatus status = election.status();
-    MemberReport own = ownReport();
-    List<PeerReport> peers =
-        new ArrayList<>(status.peers().stream().map(AdminHandler::report).toList());
-    Function<Map<String, Long>, PeersReply> withNumbers =
-        numbers -> new PeersReply(parts.self(), status.diagnosis().map(this::clip), peers, numbers);
-    WireCodec codec = new WireCodec(parts.settings().group());
-    for (PeerStatus peer : status.peers().stream().sorted(ORDER_OF_OMISSION).toList()) {
-      if (codec.encode(withNumbers.apply(own.encode(0))).length <= maxReplyBytes()) {
-        break;
-      }
-      peers.remove(report(peer));
-    }
-    int usedBytes = codec.encode(withNumbers.apply(Map.of())).length;
-    return withNumbers.apply(own.encode(maxReplyBytes() - usedBytes));
-  }
-
-  private int maxReplyBytes() {
-    return parts.driver().settings().messageLimit().maxBytes();
-  }
-
-  private MemberReport ownReport() {
-    TimesInForce times = parts.driver().times();
-    return new MemberReport(
-        election.namedCounters().byName(),
-        Optional.of(MemberReport.Times.of(times.timing(), Duration.ofNanos(times.promiseNanos()))),
-        parts.driver().ineligibility().stream().sorted().map(Eligibility.Reason::key).toList(),
-        parts.monitor().cautions());
-  }
-
-  private static PeerReport report(PeerStatus peer) {
-    return new PeerReport(
-        peer.member().id(),
-        peer.member().address(),
-        new PeerReport.Contact(
-            nanos(peer.sinceContact()), nanos(peer.roundTrip().map(RoundTrip::latest))),
-        peer.trouble()
-            .map(
-                trouble ->
-                    OperatorMessages.truncate(trouble.detail(), PeerReport.MAX_TROUBLE_BYTES)),
-        peer.trouble().filter(trouble -> trouble.kind() == Kind.OTHER_DISK).isPresent());
-  }
-
-  private static OptionalLong nanos(Optional<Duration> time) {
-    return time.map(known -> OptionalLong.of(Math.max(0, known.toNanos())))
-        .orElse(OptionalLong.empty());
+    return isAllowed(origin)
+        ? queries.peers(election.namedCounters())
+        : reply(Outcome.NOT_ALLOWED, describeAllowed());
   }
 
   // ---- commands
@@ -190,15 +87,13 @@ final class AdminHandler {
           .log()
           .warning(
               "admin command refused",
-              "Admin command %s refused: %s."
-                  .formatted(command.getClass().getSimpleName(), detail));
+              "Admin command '%s' refused: %s.".formatted(name(command), detail));
       return reply(Outcome.NOT_ALLOWED, detail);
     }
     parts
         .log()
         .info(
-            "admin command " + command.getClass().getSimpleName(),
-            "Admin command received: " + command);
+            "admin command " + name(command), "Admin command received: " + describe(command) + ".");
     OrderReply reply = execute(command);
     parts
         .log()
@@ -260,16 +155,30 @@ final class AdminHandler {
   }
 
   private OrderReply reply(Outcome outcome, String detail, Optional<Leader> leader) {
-    return new OrderReply(outcome, clip(detail), leader.map(Leader::id));
+    return new OrderReply(outcome, queries.clip(detail), leader.map(Leader::id));
   }
 
   private static String text(Exception fault) {
     return requireNonNullElse(fault.getMessage(), fault.toString());
   }
 
-  /** Leaves room for the rest of the reply, even if the transport has a small limit. */
-  private String clip(String text) {
-    return OperatorMessages.truncate(
-        text, Math.min(WireLimits.MAX_TEXT_BYTES, maxReplyBytes() / 3));
+  private static String name(ControlRequest command) {
+    return command
+        .getClass()
+        .getSimpleName()
+        .replaceAll("Update|Request", "")
+        .toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the command as an operator would type it. */
+  private static String describe(ControlRequest command) {
+    return switch (command) {
+      case ControlRequest.TransferRequest transfer -> "transfer --to " + transfer.successor();
+      case ControlRequest.UpdateMembersRequest update ->
+          "members set "
+              + OperatorMessages.format(
+                  update.members().stream().map(Configurations::member).toList(), " ");
+      default -> name(command);
+    };
   }
 }

@@ -88,6 +88,7 @@ record Components(
             });
     GroupDriver driver = new GroupDriver(host.environment(), machine, settings, view, outputs, log);
     monitor.sendWarningsTo(driver::warn);
+    monitor.readDiskFaultFrom(store::pollFault);
     monitor.readTasksFrom(driver.work());
     users.listeners().forEach(events::addListener);
     BlockingDriver blocking = new BlockingDriver(() -> monitor.self().id(), driver, view, platform);

@@ -83,6 +83,11 @@ final class DefaultElection implements Election, HostedMember {
   }
 
   @Override
+  public boolean isAlone() {
+    return parts.monitor().isAlone();
+  }
+
+  @Override
   public void setReachable(boolean reachable) {
     blocking.submit(new Input.ReachabilityChanged(reachable));
   }

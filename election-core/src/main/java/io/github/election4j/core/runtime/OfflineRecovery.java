@@ -35,7 +35,7 @@ final class OfflineRecovery {
             known -> {
               if (known.size() > 1) {
                 throw new ElectionException(
-                    "state directory '%s' has elections of %d groups, such as '%s'; specify the groups to recover, or choose all groups"
+                    "state directory '%s' has elections of %d groups, such as '%s'; specify the groups to recover. Choose all groups only if each of them has lost its majority"
                         .formatted(plan.directory(), known.size(), known.get(0)));
               }
               return known;
@@ -69,7 +69,7 @@ final class OfflineRecovery {
             requireAmongMembers(member, plan);
             if (records.isEmpty()) {
               throw new ElectionException(
-                  "state directory '%s' holds no vote record yet; start the member with its members instead"
+                  "state directory '%s' holds no vote record yet; check the path, or recover a member that has kept its state"
                       .formatted(plan.directory()));
             }
             List<String> groups = choice.apply(List.copyOf(records.keySet()));
@@ -121,7 +121,7 @@ final class OfflineRecovery {
     }
     if (Recovery.eraAfter(old).isEmpty()) {
       throw new ElectionException(
-          "nothing was recovered: the record in '%s' holds term %d, which is too high for another recovery. Specify the new era (--era): 1 if the cluster was never recovered, otherwise more than the era of its last recovery"
+          "nothing was recovered: the record in '%s' holds term %d, which is too high for another recovery. Specify the new era (--era): 1 if the cluster was never recovered, otherwise more than the era of its last recovery. The stored lease is then ignored, so also specify the longest lease of any member (--lease)"
               .formatted(plan.directory(), old.ballot().term()));
     }
     return Recovery.recovered(old, members, lease);

@@ -56,6 +56,9 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   private static final Duration INQUIRY_TIMEOUT = Duration.ofNanos(Times.INQUIRY_TIMEOUT);
 
+  /** Limits the log lines if the transport words each failure differently. */
+  private static final Duration CAUSE_LOG_INTERVAL = Duration.ofSeconds(10);
+
   /**
    * The parts of the election. {@code lookup} starts a lookup of the list, and must not block. Its
    * result is cancelled if it takes too long.
@@ -106,6 +109,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   private volatile List<Caution> cautions = List.of();
   private volatile boolean stalled;
+  private volatile boolean alone = true;
 
   /** Create it before the driver starts. */
   public ReplicaDriver(ReplicaPolicy policy, Environment environment, Parts parts) {
@@ -171,6 +175,11 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   }
 
   @Override
+  public boolean isAlone() {
+    return alone;
+  }
+
+  @Override
   public void afterStep(Input input) {
     if (input instanceof Input.ReachabilityChanged change) {
       policy.setReachable(change.reachable());
@@ -189,6 +198,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   @Override
   public boolean intercept(
       PeerRequest request, RequestHandler.Answer answer, Supplier<NodeStatus> status) {
+    alone = false;
     if (moving) {
       answer.refuse("it is moving to another address");
       return true;
@@ -347,6 +357,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
             new ReplyReceiver() {
               @Override
               public void replied(Reply reply) {
+                alone = false;
                 if (reply instanceof PeerReply fromPeer) {
                   update(() -> asking.onReply(peer, fromPeer, wallMillis(), platform.nanoTime()));
                 } else {
@@ -387,9 +398,11 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
       logged = "";
     } else if (!summary.equals(progress.summary())) {
       progressSinceNanos = nowNanos;
-    } else if (!summary.equals(logged) && nowNanos - progressSinceNanos >= Times.LOG_DELAY) {
-      logged = summary;
-      parts.log().info("progress of replicas", summary);
+    } else if (!latest.firstLine().equals(logged)
+        && nowNanos - progressSinceNanos >= Times.LOG_DELAY) {
+      logged = latest.firstLine();
+      progressSinceNanos = nowNanos + CAUSE_LOG_INTERVAL.toNanos();
+      parts.log().info("progress of replicas", logged);
     }
     progress = latest;
   }
@@ -411,7 +424,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
           driver.warn(kind.key(), caution.message());
         }
       } else if (sinceNanos == null) {
-        parts.log().info("start of " + kind.key(), caution.explanation().summary());
+        parts.log().info("start of " + kind.key(), caution.explanation().firstLine());
       }
     }
     cautions = latest;

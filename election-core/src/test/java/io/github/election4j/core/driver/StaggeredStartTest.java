@@ -51,7 +51,8 @@ class StaggeredStartTest {
     }
     assertEquals(1, cluster.active().size());
     stop("a");
-    stop("b");
+    cluster.crash("b");
+    cluster.pass(Duration.ofSeconds(14));
     assertEquals(List.of(), warnings);
 
     cluster.pass(SlowRestart.DURATION);

@@ -18,6 +18,7 @@ import io.github.election4j.Registration;
 import io.github.election4j.TaskStatus;
 import io.github.election4j.core.driver.VirtualTasks.Job;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.internal.report.StatusFlag;
 import io.github.election4j.spi.StartOptions;
 import java.io.IOException;
 import java.time.Duration;
@@ -317,5 +318,22 @@ class TaskPoliciesTest {
         IllegalArgumentException.class, () -> OnFailure.resign(second, second.minusNanos(1)));
     assertThrows(
         IllegalArgumentException.class, () -> OnFailure.retry(second, Duration.ofDays(366)));
+  }
+
+  @Test
+  @DisplayName("A retried task counts as failing until it has run twice as long as its failed run")
+  void recovers() {
+    VirtualMember leader = startAndElect(3);
+    Job job = new Job();
+    job.failsAfter = Optional.of(Duration.ofSeconds(10));
+    leader.register(job, RETRY);
+    pass(5);
+    job.failsAfter = Optional.empty();
+    pass(25);
+    assertTrue(StatusFlag.WORK_FAILING.isSetIn(leader.queries().status(false)));
+
+    pass(2);
+
+    assertFalse(StatusFlag.WORK_FAILING.isSetIn(leader.queries().status(false)));
   }
 }

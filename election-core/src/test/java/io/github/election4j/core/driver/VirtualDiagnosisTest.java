@@ -5,15 +5,26 @@
 package io.github.election4j.core.driver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Member;
+import io.github.election4j.PeerStatus;
+import io.github.election4j.core.monitor.Monitor;
 import io.github.election4j.spi.StartOptions;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.RequestHeader;
+import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.Verdict;
+import io.github.election4j.wire.VoteRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -62,5 +73,146 @@ class VirtualDiagnosisTest {
 
     String detail = cluster.member(unreached).monitor.health().detail();
     assertTrue(detail.contains("Heartbeats do not reach member '%s'".formatted(unreached)), detail);
+  }
+
+  private VirtualMember electAndPickFollower() {
+    cluster.startAll();
+    pass(2);
+    return cluster.members().stream()
+        .filter(member -> !member.isActive())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void pass(long seconds) {
+    cluster.pass(Duration.ofSeconds(seconds));
+  }
+
+  private void restart(VirtualMember member) {
+    cluster.crash(member.id());
+    member.restart();
+    pass(2);
+  }
+
+  private List<String> warnings() {
+    return cluster.members().stream().flatMap(member -> member.warnings.stream()).toList();
+  }
+
+  private void assertOneWarning(String text) {
+    assertEquals(1, warnings().size(), () -> warnings().toString());
+    assertTrue(warnings().getFirst().contains(text), warnings().getFirst());
+  }
+
+  @Test
+  @DisplayName(
+      "The leader warns of a member that was restored from a backup, and does not count it")
+  void restored() {
+    VirtualMember follower = electAndPickFollower();
+    Monitor leader = cluster.active().getFirst().monitor;
+    Optional<VoteRecord> backup = follower.disk();
+    restart(follower);
+    restart(follower);
+    assertFalse(leader.hasUncountedVoter());
+    Optional<VoteRecord> original = follower.disk();
+
+    follower.restore(backup);
+    restart(follower);
+    pass(10);
+
+    assertOneWarning("election members replace %1$s %1$s=%1$s".formatted(follower.id()));
+    assertTrue(leader.hasUncountedVoter());
+    assertFalse(leader.status().peers().stream().allMatch(PeerStatus::isOfUse));
+
+    follower.restore(original);
+    restart(follower);
+    assertFalse(leader.hasUncountedVoter());
+    assertTrue(leader.status().peers().stream().allMatch(PeerStatus::isOfUse));
+  }
+
+  @Test
+  @DisplayName(
+      "Late, duplicated messages of an older process cause no warning, but a process that keeps"
+          + " sending does")
+  void olderProcess() {
+    VirtualMember follower = electAndPickFollower();
+    Sender older = new Sender(follower.id(), 0, follower.identity());
+    LongConsumer refuse =
+        round ->
+            cluster
+                .active()
+                .getFirst()
+                .monitor
+                .onRequestAnswered(
+                    new PeerRequest.Heartbeat(
+                        new RequestHeader(older, 1, round),
+                        1,
+                        ConfigurationId.FIRST,
+                        Optional.empty()),
+                    "elsewhere",
+                    Verdict.STALE_INCARNATION,
+                    cluster.nowNanos());
+    LongStream.range(1, 10).forEach(refuse);
+    for (int second = 0; second < 10; second++) {
+      pass(1);
+      refuse.accept(9);
+    }
+    assertEquals(List.of(), warnings());
+
+    for (int round = 10; round < 20; round++) {
+      pass(1);
+      refuse.accept(round);
+    }
+
+    assertOneWarning("from elsewhere are refused");
+  }
+
+  @Test
+  @DisplayName("An idle follower notices that its disk cannot be written, and that it was repaired")
+  void unwritableDisk() {
+    VirtualMember follower = electAndPickFollower();
+    follower.fillDisk();
+    pass(10);
+
+    assertOneWarning("cannot save a vote");
+    assertTrue(follower.monitor.health().detail().contains("the disk is full"));
+
+    follower.repairDisk();
+    pass(10);
+    assertFalse(follower.monitor.hasDiskFault());
+  }
+
+  @Test
+  @DisplayName("A leader whose followers have died warns after 15 s, and names both")
+  void followersDead() {
+    electAndPickFollower();
+    List<String> dead =
+        cluster.members().stream()
+            .filter(member -> !member.isActive())
+            .map(VirtualMember::id)
+            .toList();
+    dead.forEach(cluster::crash);
+    pass(14);
+    assertEquals(List.of(), warnings());
+
+    pass(4);
+
+    dead.forEach(id -> assertOneWarning("%1$s (%1$s): the message was lost".formatted(id)));
+  }
+
+  @Test
+  @DisplayName("A first start, a rolling restart and a stop of all members cause no warning")
+  void normalLife() {
+    electAndPickFollower();
+    for (VirtualMember member : cluster.members()) {
+      member.close();
+      pass(30);
+      restart(member);
+    }
+    for (VirtualMember member : cluster.members()) {
+      member.close();
+      pass(5);
+    }
+
+    assertEquals(List.of(), warnings());
   }
 }

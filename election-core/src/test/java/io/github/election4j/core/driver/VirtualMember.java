@@ -11,12 +11,15 @@ import io.github.election4j.Registration;
 import io.github.election4j.core.driver.VirtualTasks.Job;
 import io.github.election4j.core.driver.context.GroupListener;
 import io.github.election4j.core.driver.context.PublishedView;
+import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.Monitor;
+import io.github.election4j.core.runtime.StatusQueries;
+import io.github.election4j.core.store.DiskCheck;
 import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.spi.Evidence;
@@ -25,6 +28,8 @@ import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +44,9 @@ public final class VirtualMember {
   SimulatedPlatform platform;
   Environment environment;
   int leaderships;
+
+  /** The warnings of the monitors of all its processes. */
+  final List<String> warnings = new ArrayList<>();
 
   /** How long a request takes to reach this member. */
   Duration latency;
@@ -101,6 +109,11 @@ public final class VirtualMember {
     monitor = wired.monitor();
     driver = wired.driver();
     handler = wired.handler();
+    DiskCheck check =
+        new DiskCheck(
+            platform, () -> diskFull ? failedWrite() : CompletableFuture.completedFuture(null));
+    monitor.readDiskFaultFrom(check::poll);
+    monitor.sendWarningsTo((topic, message) -> warnings.add(message));
   }
 
   private Outputs newOutputs(GroupListener listener) {
@@ -182,6 +195,28 @@ public final class VirtualMember {
     cluster.settle();
   }
 
+  /** Reports that a peer has connected again, as the socket transport does. */
+  public void acquit(String peer) {
+    platform.run(() -> handler.acquit(peer));
+    cluster.settle();
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The view shows the outcome.
+  public void setEligible(boolean eligible) {
+    driver.setEligible(eligible);
+    cluster.settle();
+  }
+
+  /** Begins an orderly stop. */
+  public void close() {
+    CloseSequence.begin(driver, view, platform, MemberLog.withoutMember());
+    cluster.settle();
+  }
+
+  public StatusQueries queries() {
+    return new StatusQueries(view, monitor, driver);
+  }
+
   PeerHandler handler() {
     return handler;
   }
@@ -233,7 +268,7 @@ public final class VirtualMember {
 
   private CompletableFuture<Long> write(VoteRecord record) {
     if (diskFull) {
-      return CompletableFuture.failedFuture(new IOException("the disk is full"));
+      return failedWrite();
     }
     CompletableFuture<Long> durable = new CompletableFuture<>();
     long nanos = fsync.toNanos();
@@ -250,6 +285,15 @@ public final class VirtualMember {
     return durable;
   }
 
+  private static CompletableFuture<Long> failedWrite() {
+    return CompletableFuture.failedFuture(new IOException("the disk is full"));
+  }
+
+  /** Puts an earlier result of {@link #disk} on the disk. */
+  public void restore(Optional<VoteRecord> backup) {
+    disk = backup;
+  }
+
   public void wipe() {
     disk = Optional.empty();
     disks++;
@@ -257,5 +301,9 @@ public final class VirtualMember {
 
   public void fillDisk() {
     diskFull = true;
+  }
+
+  public void repairDisk() {
+    diskFull = false;
   }
 }

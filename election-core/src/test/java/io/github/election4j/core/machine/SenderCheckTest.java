@@ -153,7 +153,7 @@ class SenderCheckTest {
   @Test
   @DisplayName(
       "Design, section 3 rule 1: a node refuses a request from an earlier incarnation of a"
-          + " peer, and logs a warning")
+          + " peer, and does not warn of that single message")
   void earlierIncarnationOfARequest() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     long identity = a.peer("b").identity();
@@ -163,7 +163,7 @@ class SenderCheckTest {
 
     assertEquals(Verdict.STALE_INCARNATION, reply.header().verdict());
     assertEquals(1, a.term());
-    assertEquals(1, a.events(ElectionEvent.Warning.class).size());
+    assertEquals(0, a.events(ElectionEvent.Warning.class).size());
   }
 
   @Test

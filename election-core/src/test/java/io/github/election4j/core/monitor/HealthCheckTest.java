@@ -66,7 +66,7 @@ class HealthCheckTest {
   void gathering() {
     Configuration gathered = new Configuration(BOOTSTRAPPED.id(), -1, BOOTSTRAPPED.members());
     NodeView view = view(Role.FOLLOWER, Lease.NONE, gathered);
-    assertEquals(Condition.LEADER_NOT_ACTIVE, HealthCheck.condition(view, false, 10));
+    assertEquals(Condition.JOINING, HealthCheck.condition(view, false, 10));
   }
 
   @Test

@@ -258,7 +258,7 @@ class MonitorTest {
     Map.of(
             Delay.Kind.TIMER, "a timer woke up 85 ms late",
             Delay.Kind.QUORUM, "a quorum replied 85 ms late",
-            Delay.Kind.EXPIRY, "a lease expired after a delay of more than 85 ms",
+            Delay.Kind.EXPIRY, "a lease expired when no quorum had replied for 85 ms",
             Delay.Kind.LEADER, "no heartbeat arrived from the previous leader for 85 ms",
             Delay.Kind.ELECTIONS, "this process runs many elections")
         .forEach(

@@ -82,7 +82,9 @@ class PeerStatsTest {
     assertEquals(Optional.of(Kind.OTHER_DISK), kind());
     stats.onReply(reply(Verdict.GRANTED, DISK), 10, 20);
     stats.onRequest(new Sender("b", 1, DISK), "host:2", Verdict.STALE_INCARNATION, 30);
-    assertEquals(Optional.of(Kind.STALE_INCARNATION), kind());
+    assertEquals(Optional.empty(), kind());
+    stats.onRequest(new Sender("b", 1, DISK), "host:2", Verdict.FOUNDERS_DIFFER, 30);
+    assertEquals(Optional.of(Kind.FOUNDERS_DIFFER), kind());
     stats.onReply(reply(Verdict.GRANTED, DISK), 40, 50);
     assertEquals(Optional.empty(), kind());
   }

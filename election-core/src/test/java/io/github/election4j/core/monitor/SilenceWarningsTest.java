@@ -214,4 +214,21 @@ class SilenceWarningsTest {
     refuseFor(5);
     assertEquals(Optional.of("Waiting for 1 of 2 members to reply: b."), health.waitingFor(view));
   }
+
+  @Test
+  @DisplayName(
+      "A leader that sends heartbeats without being active, as in a long hand-over, causes no"
+          + " warning")
+  void longHandOver() {
+    for (int second = 0; second < 60; second++) {
+      leader.onHeard(1, clock.nanoTime());
+      tick(LED_BY_B);
+    }
+    lead();
+    for (int second = 0; second < 60; second++) {
+      tick(Optional.of(new Leader("a", SELF.address(), 2)));
+    }
+
+    assertEquals(List.of(), warnings);
+  }
 }

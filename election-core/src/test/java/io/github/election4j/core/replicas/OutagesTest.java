@@ -275,4 +275,28 @@ class OutagesTest extends PlayedReplicas {
             "b (member 'b.' is at this address), c (unknown host c), d (connection refused)"),
         progress);
   }
+
+  @Test
+  @DisplayName(
+      "A replica's first log line gives the cause of its failed calls, unless nothing listens")
+  void firstLineHasCause() {
+    listed = "ab";
+    search(20);
+    assertEquals("Waiting for 1 of 2 replicas to start: b.", firstLine);
+
+    callFailure = "HTTP status 403";
+    search(5);
+
+    assertEquals(
+        "Waiting for 1 of 2 replicas to reply: b. No reply from b (HTTP status 403).", firstLine);
+  }
+
+  @Test
+  @DisplayName("The survivor of two replicas also names the listed replica that had left before")
+  void namesAllMissing() {
+    listed = "abc";
+    pass(20, time -> without(cluster("Ab")));
+
+    assertEquals("Waiting for 2 of 3 replicas to reply: b, c.", firstLine);
+  }
 }

@@ -16,6 +16,7 @@ import io.github.election4j.core.replicas.facts.Listing;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.ReportDetails;
+import io.github.election4j.internal.settings.ReplicaIds;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
@@ -50,6 +51,10 @@ abstract class PlayedReplicas {
   final List<Decision.Action> actions = new ArrayList<>();
   String listed = "";
   String progress = "";
+  String firstLine = "";
+
+  /** Why the calls to an address without a report fail. */
+  String callFailure = "connection refused";
 
   /** That of each played replica, which is its wall clock at its start. */
   long incarnation = 1;
@@ -60,7 +65,8 @@ abstract class PlayedReplicas {
   long now;
 
   static Member member(int letter) {
-    return Member.of(Character.toString(letter), Character.toString(letter));
+    String address = Character.toString(letter);
+    return Member.of(ReplicaIds.idOf(address), address);
   }
 
   static Sender sender(int letter) {
@@ -224,6 +230,7 @@ abstract class PlayedReplicas {
     stalled = decision.stalled();
     left = decision.left();
     progress = decision.progress().text();
+    firstLine = decision.progress().firstLine();
     actions.addAll(decision.actions());
     for (Decision.Action action : decision.actions()) {
       if (action instanceof Decision.LookUp) {
@@ -238,7 +245,7 @@ abstract class PlayedReplicas {
                         report.get().encode(new Sender(ask.peer().id(), incarnation, -letter), 0),
                         wallMillis(),
                         now + 1),
-                () -> policy.onInquiryFailed(ask.peer(), "connection refused"));
+                () -> policy.onInquiryFailed(ask.peer(), callFailure));
       }
     }
   }

@@ -328,7 +328,7 @@ class PodsTest extends PlayedReplicas {
   void slowsDownWithSize(int others, String own, long requests) {
     listed =
         IntStream.range(0, others)
-            .mapToObj(index -> Character.toString(0x100 + index) + "1")
+            .mapToObj(index -> Character.toString(0x4E00 + index) + "1")
             .collect(Collectors.joining(" ", "", " " + own));
     search(10);
     assertEquals(requests, count(Decision.LookUp.class));

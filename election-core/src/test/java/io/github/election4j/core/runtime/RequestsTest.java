@@ -203,7 +203,7 @@ class RequestsTest {
                       origin);
       long genuine = ConfigurationMember.VOLATILE_IDENTITY;
 
-      assertEquals(7, probe.apply(genuine, named).join().kind());
+      assertEquals(self, probe.apply(genuine, named).join().sender());
       assertThrows(CompletionException.class, probe.apply(0L, named)::join);
       for (Origin origin : List.of(HERE, FAR, MEMBER, PROVED)) {
         assertThrows(CompletionException.class, probe.apply(genuine, origin)::join);

@@ -6,9 +6,10 @@ package io.github.election4j.core.replicas.explain;
 
 /**
  * A state of a replica in words. The summary suits a state that is normal for a while, so it must
- * not alarm. The details give causes and remedies, for the health and for a warning.
+ * not alarm. The details give causes and remedies, for the health and for a warning. The cause is
+ * the part of the details that even the first log line must show.
  */
-public record Explanation(String summary, String details) {
+public record Explanation(String summary, String cause, String details) {
 
   public static final Explanation NONE = new Explanation("");
 
@@ -17,12 +18,21 @@ public record Explanation(String summary, String details) {
     this(summary, "");
   }
 
+  /** Without a cause. */
+  public Explanation(String summary, String details) {
+    this(summary, "", details);
+  }
+
+  public String firstLine() {
+    return (summary + " " + cause).strip();
+  }
+
   /** The summary, followed by the details. */
   public String text() {
     return (summary + " " + details).strip();
   }
 
   Explanation withMoreDetails(String more) {
-    return new Explanation(summary, (details + " " + more).strip());
+    return new Explanation(summary, cause, (details + " " + more).strip());
   }
 }

@@ -27,7 +27,8 @@ record ListWording(String forSilence, String forLongWait, Optional<String> forSo
       case FIXED_LIST ->
           new ListWording(
               "start a replica at that address, or stop all replicas and start them again without"
-                  + " that address in the replica list.",
+                  + " that address in the replica list. A stop of all replicas loses the job"
+                  + " records, so atLeastOnceWithin then repeats a finished run.",
               LOWER_STALENESS,
               Optional.empty());
       case DNS_NAME ->

@@ -66,7 +66,10 @@ public final class Waits {
             LostMajority.needed(situation.status()).stream().map(book::of), situation.nowNanos());
     return situation.isLeaderlessForLong()
             && current.voterCount() - silent.size() < current.quorum()
-        ? Optional.of(new ForVoters(silent, current.members().size()))
+        ? Optional.of(
+            new ForVoters(
+                Silence.among(book.others(), situation.nowNanos()),
+                Math.max(current.members().size(), (int) book.all().count())))
         : Optional.empty();
   }
 

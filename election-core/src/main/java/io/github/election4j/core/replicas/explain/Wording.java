@@ -168,17 +168,27 @@ public final class Wording {
     String summary =
         "%s The bootstrap delay ends within %s s."
             .formatted(obstacle.summary(), seconds(Math.min(roundedNanos, waitNanos)));
-    return new Explanation(summary, obstacle.details()).withMoreDetails(remedies.forLongWait());
+    return new Explanation(summary, obstacle.cause(), obstacle.details())
+        .withMoreDetails(remedies.forLongWait());
   }
 
   private Explanation waitingFor(List<Silence> silent, int total, String verb) {
+    List<Silence> failing =
+        silent.stream().filter(each -> !each.reason().equals(Silence.NOTHING_LISTENS)).toList();
     return new Explanation(
         "Waiting for %d of %d replicas to %s: %s."
-            .formatted(silent.size(), total, verb, join(silent, Silence::address)),
-        "No reply from %s. If this persists, %s"
             .formatted(
-                join(silent, each -> "%s (%s)".formatted(each.address(), each.reason())),
-                remedies.forSilence()));
+                silent.size(),
+                total,
+                failing.isEmpty() ? verb : "reply",
+                join(silent, Silence::address)),
+        failing.isEmpty() ? "" : noReplyFrom(failing),
+        noReplyFrom(silent) + " If this persists, " + remedies.forSilence());
+  }
+
+  private static String noReplyFrom(List<Silence> silent) {
+    return "No reply from %s."
+        .formatted(join(silent, each -> "%s (%s)".formatted(each.address(), each.reason())));
   }
 
   private static String join(List<Silence> silent, Function<Silence, String> text) {
@@ -228,7 +238,7 @@ public final class Wording {
           "%s belongs to another cluster of this application, which has a leader. If both clusters had a leader, %s has omitted running processes for longer than replica-staleness"
               .formatted(at.address(), list);
       case RestartReason.ForeignLeader at ->
-          "it had joined the cluster of another application: %s does not include the leader at %s, and that leader's replica list does not include this replica. Give each application its own group"
+          "it had joined the cluster of another application: %s does not include the leader at %s, and that leader's replica list does not include this replica. Give each application its own group; stop all replicas of an application before you change its group"
               .formatted(list, at.address());
       case RestartReason.Full ignored -> "it was dropped from a cluster that has " + maximum();
       case RestartReason.MajorityLost ignored ->
@@ -260,7 +270,7 @@ public final class Wording {
       case Risk.SecondCluster at ->
           new Caution(
               Caution.Kind.SECOND_CLUSTER,
-              "%s includes %s, which belongs to another cluster with a leader. Two leaders may be active. Give all replicas of this application the same replica list, and give other applications a different group."
+              "%s includes %s, which belongs to another cluster with a leader. Two leaders may be active. Give all replicas of this application the same replica list, and give other applications a different group. Stop all replicas of an application before you change its group."
                   .formatted(list, at.address()));
       case Risk.NoSpareVoter few -> new Caution(Caution.Kind.NO_SPARE_VOTER, explain(few));
       case Risk.OneFailureDomain one -> new Caution(Caution.Kind.ONE_FAILURE_DOMAIN, explain(one));

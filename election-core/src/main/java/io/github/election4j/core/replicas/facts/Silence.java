@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 
 /** An address that does not answer, and why the latest call to it has failed. */
 public record Silence(String address, String reason) {
+  /** The only reason that a replica which has not started yet always explains. */
+  public static final String NOTHING_LISTENS = "connection refused";
 
   /** Those of some addresses that are silent now. */
   public static List<Silence> among(Stream<Contact> contacts, long nowNanos) {
