@@ -15,7 +15,6 @@ import io.github.election4j.ElectionException;
 import io.github.election4j.internal.settings.SettingValues;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.spring.EnvironmentProperties.Given;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -56,10 +55,13 @@ final class ElectionEnvironment {
         values.putAll(properties.valuesOf(setting));
       }
     }
-    ElectionBuilder builder =
-        Election.builderFrom(values, EnvironmentProperties.PREFIX)
-            .wording(isOnKubernetes ? SpringWording::withProperties : SpringWording::withAdvice);
+    ElectionBuilder builder = Election.builderFrom(values, EnvironmentProperties.PREFIX);
     return usesPlatformThreads() ? builder.platformThreads() : builder;
+  }
+
+  boolean mayBeDeployed() {
+    return isOnKubernetes
+        || PEERS.stream().anyMatch(setting -> properties.find(setting).isPresent());
   }
 
   boolean usesPlatformThreads() {
@@ -68,17 +70,20 @@ final class ElectionEnvironment {
 
   /** Starts a member that is not eligible yet. */
   Election start(ObjectProvider<TransportProvider> transports) {
-    ElectionBuilder builder = builder().eligible(false);
+    StandaloneAdvice advice =
+        new StandaloneAdvice(
+            isOnKubernetes ? "" : String.join(",", properties.valuesOf("replicas").values()));
+    ElectionBuilder builder =
+        builder().eligible(false).wording(text -> advice.addTo(SpringWording.withProperties(text)));
     transportAmong(transports).ifPresent(builder::transport);
     try {
-      return builder.start();
+      return advice.follow(builder.start());
     } catch (ConfigurationException namesItsProperties) {
       throw namesItsProperties;
     } catch (ElectionException failure) {
-      boolean mayBeAnotherCopy = !isOnKubernetes && failure.getCause() instanceof IOException;
+
       throw new ElectionException(
-          SpringWording.withProperties(failure.getMessage() + ".")
-              + (mayBeAnotherCopy ? SpringWording.STANDALONE_ADVICE : ""),
+          SpringWording.withProperties(failure.getMessage() + ".") + advice.forFailure(failure),
           failure);
     }
   }

@@ -4,9 +4,12 @@
  */
 package io.github.election4j.spring;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.apache.commons.logging.LogFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -14,6 +17,9 @@ import org.springframework.boot.task.ThreadPoolTaskSchedulerBuilder;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.concurrent.ConcurrentTaskScheduler;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.TaskSchedulerRouter;
 
@@ -25,6 +31,16 @@ import org.springframework.scheduling.config.TaskSchedulerRouter;
  * <p>Spring has no getter for a scheduler's decorator, so this class reads the field.
  */
 final class SchedulerDecorator {
+  /** The classes that are expected to have the field. Other schedulers have no decorator. */
+  private static final List<Class<?>> OWNERS =
+      List.of(
+          ScheduledAnnotationBeanPostProcessor.class,
+          ThreadPoolTaskScheduler.class,
+          SimpleAsyncTaskScheduler.class,
+          ConcurrentTaskScheduler.class);
+
+  private static final AtomicBoolean WARNED = new AtomicBoolean();
+
   private SchedulerDecorator() {}
 
   /** Spring applies a {@code SchedulingConfigurer} only at the end of the context's refresh. */
@@ -58,9 +74,17 @@ final class SchedulerDecorator {
     return Optional.ofNullable(beans.getBeanProvider(type).getIfUnique());
   }
 
-  private static <T> Optional<T> read(Object bean, String field, Class<T> type) {
+  static <T> Optional<T> read(Object bean, String field, Class<T> type) {
     Object target = AopProxyUtils.getSingletonTarget(bean);
     DirectFieldAccessor fields = new DirectFieldAccessor(target == null ? bean : target);
+    if (!fields.isReadableProperty(field)
+        && OWNERS.stream().anyMatch(owner -> owner.isInstance(fields.getWrappedInstance()))
+        && WARNED.compareAndSet(false, true)) {
+      LogFactory.getLog(SchedulerDecorator.class)
+          .warn(
+              "Leader jobs may run without the scheduler's TaskDecorator, because %s has no field '%s' in this version of Spring. Update Election4j."
+                  .formatted(fields.getWrappedClass().getName(), field));
+    }
     return Optional.of(field)
         .filter(fields::isReadableProperty)
         .map(fields::getPropertyValue)

@@ -15,8 +15,6 @@ import java.util.regex.Pattern;
 
 /** Rewrites the library's messages for a Spring application, which knows settings as properties. */
 final class SpringWording {
-  static final String STANDALONE_ADVICE =
-      " To run a single copy, on a laptop or in tests, set election.standalone=true.";
 
   /** The properties by the names of their settings, in camel case and with hyphens. */
   private static final Map<String, String> PROPERTIES = properties();
@@ -39,11 +37,6 @@ final class SpringWording {
   private static final Pattern FOREIGN_TEXT_OR_NAME =
       Pattern.compile(FOREIGN_TEXT + "|" + NAME, Pattern.DOTALL);
 
-  private static final Pattern WAITS_FOR_OTHERS =
-      Pattern.compile(
-          "^Waiting for \\d+ of \\d+ \\w+ to start|^Waiting until the replica list has \\d+"
-              + " addresses");
-
   private SpringWording() {}
 
   private static Map<String, String> properties() {
@@ -64,10 +57,5 @@ final class SpringWording {
         .replaceAll(
             found ->
                 Matcher.quoteReplacement(PROPERTIES.getOrDefault(found.group(1), found.group())));
-  }
-
-  /** The advice is for a developer's machine. In a deployment, it would make every copy lead. */
-  static String withAdvice(String text) {
-    return withProperties(text) + (WAITS_FOR_OTHERS.matcher(text).find() ? STANDALONE_ADVICE : "");
   }
 }

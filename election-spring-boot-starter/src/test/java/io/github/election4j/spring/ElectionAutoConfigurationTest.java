@@ -209,7 +209,8 @@ class ElectionAutoConfigurationTest {
   void withoutSettings() {
     variables.clear();
     Exception refusal = assertThrows(RuntimeException.class, () -> run("", "").close());
-    String action = new SettingsFailureAnalyzer().analyze(refusal).getAction();
+    String action =
+        new SettingsFailureAnalyzer(new StandardEnvironment()).analyze(refusal).getAction();
     assertTrue(action.matches(".*election\\.replicas.*election\\.standalone.*"), action);
   }
 

@@ -1,0 +1,71 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import io.github.election4j.Election;
+import io.github.election4j.ElectionException;
+import io.github.election4j.internal.adapter.HostedMember;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a message advises {@code election.standalone}. Safety: in a deployment that
+ * setting makes every copy lead, so it is advised only if every listed address is on this machine,
+ * and no other replica has ever answered.
+ */
+final class StandaloneAdvice {
+  static final String TEXT =
+      " To run a single copy, on a laptop or in tests, set election.standalone=true.";
+
+  private static final Pattern WAITS_FOR_OTHERS =
+      Pattern.compile("Waiting for \\d+ of \\d+ replicas to start");
+
+  /**
+   * An address whose host needs no name service, which could block or give another answer later.
+   */
+  private static final Pattern LITERAL = Pattern.compile("(localhost|[\\d.]+|\\[.+]):\\d+");
+
+  private final boolean isLocal;
+  private volatile BooleanSupplier isAlone = () -> false;
+
+  /** {@code replicas} is the value of {@code election.replicas}, or empty. */
+  StandaloneAdvice(String replicas) {
+    isLocal = Stream.of(replicas.strip().split("[,\\s]+")).allMatch(StandaloneAdvice::isLocal);
+  }
+
+  private static boolean isLocal(String address) {
+    Matcher literal = LITERAL.matcher(address);
+    try {
+      return literal.matches() && isLocal(InetAddress.getAllByName(literal.group(1))[0]);
+    } catch (IOException unknown) {
+      return false;
+    }
+  }
+
+  private static boolean isLocal(InetAddress host) throws IOException {
+    return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
+  }
+
+  Election follow(Election election) {
+    isAlone = () -> election instanceof HostedMember member && member.isAlone();
+    return election;
+  }
+
+  String addTo(String message) {
+    return isLocal && WAITS_FOR_OTHERS.matcher(message).lookingAt() && isAlone.getAsBoolean()
+        ? message + TEXT
+        : message;
+  }
+
+  /** For a start that has failed, as it does when a second test context needs the same port. */
+  String forFailure(ElectionException failure) {
+    return isLocal && failure.getCause() instanceof IOException ? TEXT : "";
+  }
+}
