@@ -54,6 +54,26 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <!--
+                StatusVerdictTest runs the command's own check. A dependency on the command would also install its
+                LoggerFinder in every simulation.
+              -->
+              <compileSourceRoots>
+                <root>${project.basedir}/src/test/java</root>
+                <root>${project.basedir}/../election-cli/src/main/java/io/github/election4j/cli/console</root>
+                <root>${project.basedir}/../election-cli/src/main/java/io/github/election4j/cli/operator</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
