@@ -63,7 +63,7 @@ class StandaloneAdviceTest {
     ConfigurationException refusal =
         assertThrows(
             ConfigurationException.class,
-            () -> Election.builderFrom(Map.of("election.lease", "x"), "election"));
+            () -> Election.builderFrom(Map.of("election.lease", "x"), "election").start());
     StandardEnvironment deployed = new StandardEnvironment();
     deployed
         .getPropertySources()

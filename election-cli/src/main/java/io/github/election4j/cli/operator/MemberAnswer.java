@@ -319,7 +319,7 @@ record MemberAnswer(
       case "unlisted-member" ->
           "is in a cluster with a member that is missing from the leader's replica list; check the"
               + " replica list. Each application needs its own group; stop all its replicas to"
-              + " change it";
+              + " change it, after which atLeastOnceWithin repeats a finished run";
       case "second-cluster" ->
           "has a replica of another cluster in its replica list, so two leaders may be active; give"
               + " all replicas the same replica list";

@@ -28,7 +28,7 @@ class CheckQuorumTest {
     assertEquals(1, a.term());
     assertEquals(Optional.empty(), a.view().leader());
     assertEquals(
-        "its lease expired without replies from a quorum",
+        "its lease expired without replies from a quorum (missing: b, c)",
         a.events(ElectionEvent.LeadershipLost.class).getFirst().reason());
   }
 

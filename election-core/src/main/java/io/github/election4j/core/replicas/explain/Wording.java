@@ -238,7 +238,7 @@ public final class Wording {
           "%s belongs to another cluster of this application, which has a leader. If both clusters had a leader, %s has omitted running processes for longer than replica-staleness"
               .formatted(at.address(), list);
       case RestartReason.ForeignLeader at ->
-          "it had joined the cluster of another application: %s does not include the leader at %s, and that leader's replica list does not include this replica. Give each application its own group; stop all replicas of an application before you change its group"
+          "it had joined the cluster of another application: %s does not include the leader at %s, and that leader's replica list does not include this replica. Give each application its own group; stop all replicas of an application before you change its group. atLeastOnceWithin then repeats a finished run"
               .formatted(list, at.address());
       case RestartReason.Full ignored -> "it was dropped from a cluster that has " + maximum();
       case RestartReason.MajorityLost ignored ->
@@ -270,7 +270,7 @@ public final class Wording {
       case Risk.SecondCluster at ->
           new Caution(
               Caution.Kind.SECOND_CLUSTER,
-              "%s includes %s, which belongs to another cluster with a leader. Two leaders may be active. Give all replicas of this application the same replica list, and give other applications a different group. Stop all replicas of an application before you change its group."
+              "%s includes %s, which belongs to another cluster with a leader. Two leaders may be active. Give all replicas of this application the same replica list, and give other applications a different group. Stop all replicas of an application before you change its group. atLeastOnceWithin then repeats a finished run."
                   .formatted(list, at.address()));
       case Risk.NoSpareVoter few -> new Caution(Caution.Kind.NO_SPARE_VOTER, explain(few));
       case Risk.OneFailureDomain one -> new Caution(Caution.Kind.ONE_FAILURE_DOMAIN, explain(one));
