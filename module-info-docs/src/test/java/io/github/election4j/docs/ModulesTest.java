@@ -84,6 +84,8 @@ class ModulesTest {
         }
       }
     }
+    // The starter is no module, so its own ApiTest checks this file.
+    written.add(Path.of("api", "io.github.election4j.spring.txt").toString());
     try (Stream<Path> files = Files.list(Path.of("api"))) {
       assertEquals(written, files.map(Path::toString).collect(Collectors.toSet()));
     }
