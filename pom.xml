@@ -554,6 +554,19 @@
   </build>
 
   <profiles>
+    <!-- Prints the count of the selected tests, so that a misspelt -Dtest is noticed. -->
+    <profile>
+      <id>selected-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <each.test.class>true</each.test.class>
+      </properties>
+    </profile>
+
     <!-- mvn -N -Dformat validate: formats all Java files. -->
     <profile>
       <id>format</id>
