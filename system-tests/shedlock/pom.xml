@@ -33,9 +33,11 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <excludes>
-            <exclude>**/${other.jobs}.java</exclude>
-          </excludes>
+          <includes>
+            <include>**/Service.java</include>
+            <include>**/Work.java</include>
+            <include>**/${jobs}.java</include>
+          </includes>
         </configuration>
       </plugin>
     </plugins>
@@ -45,7 +47,7 @@
     <profile>
       <id>Election4j</id>
       <properties>
-        <other.jobs>ShedLockJobs</other.jobs>
+        <jobs>Election4jJobs</jobs>
       </properties>
       <dependencies>
         <dependency>
@@ -59,7 +61,7 @@
     <profile>
       <id>ShedLock</id>
       <properties>
-        <other.jobs>Election4jJobs</other.jobs>
+        <jobs>ShedLockJobs</jobs>
       </properties>
       <dependencies>
         <dependency>
@@ -71,6 +73,28 @@
           <groupId>net.javacrumbs.shedlock</groupId>
           <artifactId>shedlock-provider-jdbc-template</artifactId>
           <version>${shedlock.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-jdbc</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>org.postgresql</groupId>
+          <artifactId>postgresql</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+
+    <profile>
+      <id>db-scheduler</id>
+      <properties>
+        <jobs>DbSchedulerJobs</jobs>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>com.github.kagkarlsson</groupId>
+          <artifactId>db-scheduler-spring-boot-4-starter</artifactId>
+          <version>16.12.0</version>
         </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>

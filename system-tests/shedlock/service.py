@@ -1,4 +1,4 @@
-"""Three processes of the service, and the PostgreSQL server that ShedLock needs."""
+"""Three processes of the service, and the PostgreSQL server that the other libraries need."""
 
 import contextlib
 import dataclasses
@@ -35,8 +35,8 @@ def free_ports(count):
 
 
 @contextlib.contextmanager
-def postgresql(log):
-    """Runs a server on loopback with ShedLock's table, and yields its JDBC URL."""
+def postgresql(log, table=TABLE):
+    """Runs a server on loopback with one table, and yields its JDBC URL."""
     programs = Path(os.environ['POSTGRESQL_BIN'])
     password = secrets.token_hex()
     port = str(free_ports(1)[0])
@@ -54,7 +54,7 @@ def postgresql(log):
             [programs / 'postgres', *'-D data -h 127.0.0.1 -c unix_socket_directories= -c fsync=off -p'.split(), port], **options)
         try:
             deadline = time.monotonic() + PATIENCE
-            while subprocess.run([programs / 'psql', *'-X -h 127.0.0.1 -U test -d postgres -p'.split(), port, '-c', TABLE], **options).returncode:
+            while subprocess.run([programs / 'psql', *'-X -h 127.0.0.1 -U test -d postgres -p'.split(), port, '-c', table], **options).returncode:
                 if server.poll() is not None or time.monotonic() > deadline:
                     raise RuntimeError(f'PostgreSQL has not started: see {log}')
                 time.sleep(0.1)

@@ -7,7 +7,7 @@ package io.github.election4j.examples;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/** A service without a web server. The build adds either Election4jJobs or ShedLockJobs. */
+/** A service without a web server. The build adds the jobs of one library. */
 @SpringBootApplication
 class Service {
 
