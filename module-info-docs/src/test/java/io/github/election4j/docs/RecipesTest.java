@@ -130,10 +130,9 @@ class RecipesTest {
       Files.writeString(
           copy, PORT.matcher(Files.readString(file)).replaceAll(it -> ports.get(it.group())));
     }
-    Path page = Path.of("reference/packaging.md");
-    String printed = MarkdownBlock.find(page, "a leads").text();
-    assertEquals(printed, run(MarkdownBlock.find(page, "--output image").text()));
     Path readme = example.resolve("README.md");
+    String printed = MarkdownBlock.find(readme, "a leads").text();
+    assertEquals(printed, run(MarkdownBlock.find(readme, "--output image").text()));
     for (String recipe : List.of("strip --strip-all", "--output runtime")) {
       assertEquals(printed, run(MarkdownBlock.find(readme, recipe).text()), recipe);
     }
