@@ -230,7 +230,7 @@ public final class SavedRecords {
     return submit(true);
   }
 
-  /** A member without jobs starts no thread, because it has neither a change nor a write. */
+  /** A member without jobs submits nothing, because it has neither a change nor a write. */
   private CompletableFuture<Void> submit(boolean atOnce) {
     if (intervalNanos.get() != NO_CHANGE || writtenNanos.isPresent()) {
       try {

@@ -53,6 +53,7 @@ final class SharedDirectory {
   private final Set<String> groups = new HashSet<>();
 
   private volatile Optional<StateDirectory> locked = Optional.empty();
+  private volatile Object votesKey = "";
   private boolean closed;
 
   /** An action on the directory's thread. */
@@ -82,7 +83,8 @@ final class SharedDirectory {
             MemberLog.withoutMember()::warning);
     check =
         new DiskCheck(
-            platform, () -> recordsThread.submit(() -> locked.orElseThrow().requireWritable()));
+            platform,
+            () -> recordsThread.submit(() -> locked.orElseThrow().requireWritable(votesKey)));
   }
 
   /**
@@ -252,6 +254,7 @@ final class SharedDirectory {
           refused);
     }
     try {
+      votesKey = StateDirectory.keyOf(file);
       commit.open(new VoteSlots(file, opened));
     } finally {
       if (commit.slots().isEmpty()) {

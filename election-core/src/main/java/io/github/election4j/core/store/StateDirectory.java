@@ -169,7 +169,7 @@ final class StateDirectory implements Closeable {
     return new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII).strip();
   }
 
-  /** A key that is equal for all paths to the same directory. */
+  /** A key that is equal for all paths to the same directory or file. */
   static Object keyOf(Path directory) throws IOException {
     requireNoLink("state directory", directory);
     Object key = Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
@@ -191,12 +191,16 @@ final class StateDirectory implements Closeable {
 
   /**
    * Throws if a vote could not be saved now, and otherwise returns this directory. Writes nothing.
-   * A file system that has aborted after an error still reports its files as writable, but fails an
-   * fsync. Safety: this must open no file, because closing it would release the POSIX locks.
+   * {@code votesKey} is the {@link #keyOf key} of the open vote file. A file system that has
+   * aborted after an error still reports its files as writable, but fails an fsync. Safety: this
+   * must open no file, because closing it would release the POSIX locks.
    */
-  StateDirectory requireWritable() throws IOException {
+  StateDirectory requireWritable(Object votesKey) throws IOException {
     try {
       path.getFileSystem().provider().checkAccess(path.resolve(VOTES), AccessMode.WRITE);
+      if (!keyOf(path.resolve(VOTES)).equals(votesKey)) {
+        throw new IOException("the vote file was replaced");
+      }
       lock.force(false);
       return this;
     } catch (IOException refused) {

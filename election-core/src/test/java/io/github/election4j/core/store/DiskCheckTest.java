@@ -12,6 +12,7 @@ import io.github.election4j.core.platform.ManualPlatform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Optional;
@@ -48,17 +49,24 @@ class DiskCheckTest {
   }
 
   @Test
-  @DisplayName("The check writes nothing, and fails if the vote file is gone")
+  @DisplayName("The check writes nothing, and fails if the vote file is replaced or gone")
   void realDirectory(@TempDir Path path) throws IOException {
     Path votes = Files.createFile(path.resolve(StateDirectory.VOTES));
     try (StateDirectory directory = StateDirectory.acquire(path)) {
       FileTime before = Files.getLastModifiedTime(path.resolve("lock"));
-      directory.requireWritable();
+      Object key = StateDirectory.keyOf(votes);
+      directory.requireWritable(key);
       assertEquals(before, Files.getLastModifiedTime(path.resolve("lock")));
 
+      if (StateDirectory.isPosix(path)) {
+        Files.move(
+            Files.copy(votes, path.resolve("copy")), votes, StandardCopyOption.REPLACE_EXISTING);
+        assertThrows(IOException.class, () -> directory.requireWritable(key));
+      }
       Files.delete(votes);
 
-      String message = assertThrows(IOException.class, directory::requireWritable).getMessage();
+      String message =
+          assertThrows(IOException.class, () -> directory.requireWritable(key)).getMessage();
       assertTrue(message.contains("chown") && !message.contains("another"), message);
     }
   }
