@@ -122,8 +122,8 @@ public final class RecordLeader {
 
   /**
    * Creates an instance for one term. {@code hasFollowed} is true if this process has followed an
-   * earlier leader. {@code isFirstLeader} is true if this process was elected before the bootstrap
-   * of its cluster had ended.
+   * earlier leader. {@code isFirstLeader} is true if this process has won the first election of its
+   * cluster.
    */
   RecordLeader(
       RecordStore store,
@@ -228,7 +228,7 @@ public final class RecordLeader {
       // have been removed from the configuration, and is therefore treated as a member that has not
       // answered.
       boolean isNewCluster =
-          store.isEmpty() && (isFirstLeader || (!anyPeer(Peer::isUnread) && !hasFollowed));
+          store.isEmpty() && !hasFollowed && (isFirstLeader || !anyPeer(Peer::isUnread));
       OptionalLong assumedNanos = legacy.ranUntilNanos();
       // A legacy voter has no records to read, so the leader relies on the heartbeats and records
       // that this process has received. A process that has just started has not received any yet,

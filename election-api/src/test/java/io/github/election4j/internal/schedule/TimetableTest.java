@@ -50,7 +50,8 @@ class TimetableTest extends PlayedTimetable {
     passTo(2_002);
 
     assertEquals(1_000, runs.stream().map(Run::job).distinct().count());
-    assertEquals(List.of(), runs.stream().filter(run -> run.started() > run.scheduled() + 2).toList());
+    assertEquals(
+        List.of(), runs.stream().filter(run -> run.started() > run.scheduled() + 2).toList());
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Sender;
 import java.util.HashMap;
@@ -24,13 +25,15 @@ final class ClusterWatch {
 
   private final LeaderWork work;
   private final long heartbeatNanos;
+  private final boolean keepsVotes;
 
   /** The process that sent each member's latest reply, by member id. Used to detect restarts. */
   private final Map<String, Sender> processes = new HashMap<>();
 
   private NodeView latest;
 
-  ClusterWatch(LeaderWork work, NodeView first, long heartbeatNanos) {
+  ClusterWatch(LeaderWork work, NodeView first, long heartbeatNanos, long identity) {
+    keepsVotes = identity != ConfigurationMember.VOLATILE_IDENTITY;
     this.work = work;
     latest = first;
     this.heartbeatNanos = heartbeatNanos;
@@ -75,8 +78,10 @@ final class ClusterWatch {
             || !view.leader().equals(latest.leader())
             || !members.equals(latest.cluster().configuration());
     latest = view;
-    // Not for a discovered list, because replicas keep their records when they bootstrap again.
-    if (members.id().version() == ConfigurationId.FIRST.version()
+    // Not for volatile votes or a discovered list, because such members bootstrap again after
+    // restarts.
+    if (keepsVotes
+        && members.id().equals(ConfigurationId.FIRST)
         && !Configurations.isDiscoveryInProgress(members)) {
       work.onBootstrapping(view.term());
     }

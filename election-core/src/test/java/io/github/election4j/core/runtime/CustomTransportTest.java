@@ -35,17 +35,21 @@ import io.github.election4j.wire.Request;
 import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -296,5 +300,36 @@ class CustomTransportTest {
 
       assertEquals(stopsFirst, linesWith("no request has arrived") > 0, lines::toString);
     }
+  }
+
+  @Test
+  @Tag("real-time")
+  @DisplayName(
+      "The first start of two of three persistent members does not warn of a repeated tick")
+  void firstStart(@TempDir Path folder) throws Exception {
+    CountDownLatch ran = new CountDownLatch(1);
+    List<Election> members = new ArrayList<>();
+    try {
+      for (String id : List.of("a", "b")) {
+        members.add(
+            Election.builder(id)
+                .member("a", "a")
+                .member("b", "b")
+                .member("c", "c")
+                .stateDirectory(folder.resolve(id))
+                .transport(direct)
+                .wording(this::record)
+                .start());
+        members
+            .getLast()
+            .schedule(
+                "report", HOURLY.atLeastOnceWithin(Duration.ofHours(1)), run -> ran.countDown());
+      }
+      ran.await();
+    } finally {
+      Election.closeAll(members);
+    }
+
+    assertEquals(0, linesWith("may repeat"), lines::toString);
   }
 }
