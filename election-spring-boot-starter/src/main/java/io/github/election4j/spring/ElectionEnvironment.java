@@ -59,11 +59,6 @@ final class ElectionEnvironment {
     return usesPlatformThreads() ? builder.platformThreads() : builder;
   }
 
-  boolean mayBeDeployed() {
-    return isOnKubernetes
-        || PEERS.stream().anyMatch(setting -> properties.find(setting).isPresent());
-  }
-
   boolean usesPlatformThreads() {
     return read("platform-threads", SettingValues::flag).orElse(!springUsesVirtualThreads);
   }
@@ -83,8 +78,7 @@ final class ElectionEnvironment {
     } catch (ElectionException failure) {
 
       throw new ElectionException(
-          SpringWording.withProperties(failure.getMessage() + ".") + advice.forFailure(failure),
-          failure);
+          SpringWording.withProperties(failure.getMessage() + "."), failure);
     }
   }
 

@@ -5,7 +5,6 @@
 package io.github.election4j.spring;
 
 import io.github.election4j.Election;
-import io.github.election4j.ElectionException;
 import io.github.election4j.internal.adapter.HostedMember;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
  * and no other replica has ever answered.
  */
 final class StandaloneAdvice {
-  static final String TEXT =
+  private static final String TEXT =
       " To run a single copy, on a laptop or in tests, set election.standalone=true.";
 
   private static final Pattern WAITS_FOR_OTHERS =
@@ -62,10 +61,5 @@ final class StandaloneAdvice {
     return isLocal && WAITS_FOR_OTHERS.matcher(message).lookingAt() && isAlone.getAsBoolean()
         ? message + TEXT
         : message;
-  }
-
-  /** For a start that has failed, as it does when a second test context needs the same port. */
-  String forFailure(ElectionException failure) {
-    return isLocal && failure.getCause() instanceof IOException ? TEXT : "";
   }
 }

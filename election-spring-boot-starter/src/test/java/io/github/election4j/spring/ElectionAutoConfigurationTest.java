@@ -205,13 +205,12 @@ class ElectionAutoConfigurationTest {
   @Test
   @DisplayName(
       "An application without election settings fails to start, and the error suggests"
-          + " election.replicas and election.standalone")
+          + " election.replicas, but not election.standalone, because this may be a deployment")
   void withoutSettings() {
     variables.clear();
     Exception refusal = assertThrows(RuntimeException.class, () -> run("", "").close());
-    String action =
-        new SettingsFailureAnalyzer(new StandardEnvironment()).analyze(refusal).getAction();
-    assertTrue(action.matches(".*election\\.replicas.*election\\.standalone.*"), action);
+    String action = new SettingsFailureAnalyzer().analyze(refusal).getAction();
+    assertTrue(action.contains("election.replicas") && !action.contains("standalone"), action);
   }
 
   @Test

@@ -5,19 +5,14 @@
 package io.github.election4j.spring;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.ConfigurationException;
 import io.github.election4j.Election;
 import io.github.election4j.testkit.FreePorts;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.springframework.core.env.MapPropertySource;
-import org.springframework.core.env.StandardEnvironment;
 
 @DisplayName("The advice to set election.standalone")
 class StandaloneAdviceTest {
@@ -55,21 +50,5 @@ class StandaloneAdviceTest {
 
       assertFalse(isAdvised(list, election));
     }
-  }
-
-  @Test
-  @DisplayName("A wrong setting beside a replica list does not cause it")
-  void notForWrongSetting() {
-    ConfigurationException refusal =
-        assertThrows(
-            ConfigurationException.class,
-            () -> Election.builderFrom(Map.of("election.lease", "x"), "election").start());
-    StandardEnvironment deployed = new StandardEnvironment();
-    deployed
-        .getPropertySources()
-        .addFirst(new MapPropertySource("file", Map.of("election.replicas", "report-peers:7400")));
-
-    assertFalse(
-        new SettingsFailureAnalyzer(deployed).analyze(refusal).getAction().contains("standalone"));
   }
 }
