@@ -76,7 +76,8 @@ final class VoterCheck {
     // This flag reaches remote clients too, but does not say which voter is meant.
     if (missing.isEmpty()
         && report.answers().stream().anyMatch(answer -> answer.has(StatusFlag.VOTER_UNCOUNTED))) {
-      missing.add("the leader has accepted no recent reply from a voter; see the leader's log");
+      missing.add(
+          "the leader has accepted no recent reply from a voter; run this command on its machine");
     }
     if (leader.isPresent()) {
       missingMajority(leader.get().configuration(), report).ifPresent(missing::add);

@@ -32,7 +32,7 @@ final class SilenceWarnings {
   /** Whoever has started a member wants to know soon why it has no leader. */
   private static final long FIRST_LEADER_NANOS = 2_000_000_000L;
 
-  /** No start or deployment leaves a running cluster without a leader for this long. */
+  /** How long a member that has had a leader waits for the next one before it warns. */
   private static final long LOST_LEADER_NANOS = 15_000_000_000L;
 
   private final Supplier<Member> self;
@@ -103,10 +103,11 @@ final class SilenceWarnings {
     long silenceNanos = leaderSilence.silenceNanos(nowNanos);
     boolean starting = leaderSilence.awaitsFirstLeader();
     boolean silent = leaderSilence.isLongSilent(nowNanos);
+    // A removed member hears no leader, and normally runs until the operator stops it.
+    boolean lost = !starting && (checked.members().isEmpty() || checked.names(self.get().id()));
     long normalNanos =
-        starting ? SlowRestart.NANOS + health.bootstrapWaitNanos() : LOST_LEADER_NANOS;
-    boolean leaderless =
-        silent || (!starting && view.role() != Role.LEADER && view.leader().isEmpty());
+        lost ? LOST_LEADER_NANOS : SlowRestart.NANOS + (starting ? health.bootstrapWaitNanos() : 0);
+    boolean leaderless = silent || (lost && view.role() != Role.LEADER && view.leader().isEmpty());
     silentChecks =
         silent || (starting && silenceNanos >= FIRST_LEADER_NANOS) ? silentChecks + 1 : 0;
     overdueChecks = leaderless && silenceNanos >= normalNanos ? overdueChecks + 1 : 0;

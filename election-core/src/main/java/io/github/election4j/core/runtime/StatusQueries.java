@@ -107,8 +107,9 @@ public record StatusQueries(PublishedView published, Monitor monitor, GroupDrive
 
   private MemberReport ownReport(NamedCounters counters) {
     TimesInForce times = driver.times();
-    Map<String, Long> numbers = new LinkedHashMap<>(counters.byName());
-    numbers.putAll(monitor.restartNumbers());
+    // The check needs the restart numbers, and a small reply omits the last counters.
+    Map<String, Long> numbers = new LinkedHashMap<>(monitor.restartNumbers());
+    numbers.putAll(counters.byName());
     return new MemberReport(
         numbers,
         Optional.of(MemberReport.Times.of(times.timing(), Duration.ofNanos(times.promiseNanos()))),

@@ -207,10 +207,11 @@ public final class VirtualMember {
     cluster.settle();
   }
 
-  /** Begins an orderly stop. */
+  /** Hands over, and ends the process a second later. */
   public void close() {
     CloseSequence.begin(driver, view, platform, MemberLog.withoutMember());
-    cluster.settle();
+    cluster.pass(Duration.ofSeconds(1));
+    cluster.crash(id());
   }
 
   public StatusQueries queries() {

@@ -231,4 +231,21 @@ class SilenceWarningsTest {
 
     assertEquals(List.of(), warnings);
   }
+
+  @Test
+  @DisplayName(
+      "A member that a scale-down has removed does not warn of the missing leader after 15 s")
+  void removed() {
+    leader.onHeard(1, clock.nanoTime());
+    NodeView.Cluster rest =
+        new NodeView.Cluster(
+            Configurations.bootstrap(List.of(Member.of("b", "b"))), Optional.empty());
+    for (int second = 0; second < 60; second++) {
+      clock.pause(Duration.ofSeconds(1));
+      silence.check(
+          new NodeView(Role.OBSERVER, 1, Optional.empty(), Lease.NONE, rest), clock.nanoTime());
+    }
+
+    assertEquals(List.of(), warnings);
+  }
 }

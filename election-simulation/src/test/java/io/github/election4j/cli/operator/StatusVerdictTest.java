@@ -211,9 +211,9 @@ class StatusVerdictTest {
           members.stream().filter(each -> !cluster.member(each.id()).isActive()).toList());
       if (random.nextBoolean()) {
         cluster.member(victim).close();
-        cluster.pass(Duration.ofSeconds(1));
+      } else {
+        cluster.crash(victim);
       }
-      cluster.crash(victim);
       cluster.pass(Duration.ofSeconds(10));
       return cluster.active().size() == 1;
     }
