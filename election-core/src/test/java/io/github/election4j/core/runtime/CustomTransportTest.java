@@ -13,6 +13,7 @@ import io.github.election4j.ConfigurationException;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionException;
+import io.github.election4j.JobStatus;
 import io.github.election4j.Member;
 import io.github.election4j.Schedule;
 import io.github.election4j.core.log.MemberLog;
@@ -42,8 +43,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -307,7 +308,7 @@ class CustomTransportTest {
   @DisplayName(
       "The first start of two of three persistent members does not warn of a repeated tick")
   void firstStart(@TempDir Path folder) throws Exception {
-    CountDownLatch ran = new CountDownLatch(1);
+    CompletableFuture<JobStatus> duringRun = new CompletableFuture<>();
     List<Election> members = new ArrayList<>();
     try {
       for (String id : List.of("a", "b")) {
@@ -318,18 +319,18 @@ class CustomTransportTest {
                 .member("c", "c")
                 .stateDirectory(folder.resolve(id))
                 .transport(direct)
-                .wording(this::record)
                 .start());
-        members
-            .getLast()
-            .schedule(
-                "report", HOURLY.atLeastOnceWithin(Duration.ofHours(1)), run -> ran.countDown());
+        Election member = members.getLast();
+        member.schedule(
+            "report",
+            HOURLY.atLeastOnceWithin(Duration.ofHours(1)),
+            run -> duringRun.complete(member.jobs().getFirst()));
       }
-      ran.await();
+
+      // A leader that warns of a repetition also records the outcome UNKNOWN.
+      assertEquals(Optional.empty(), duringRun.get().lastOutcome());
     } finally {
       Election.closeAll(members);
     }
-
-    assertEquals(0, linesWith("may repeat"), lines::toString);
   }
 }

@@ -41,6 +41,8 @@ import org.junit.jupiter.api.Test;
 class StatusVerdictTest {
   private static final int SEEDS = Integer.getInteger("verdict.seeds", 200);
 
+  private static final List<Fault> FAULTS = List.of(Fault.values());
+
   private enum Fault {
     RESTART,
     CRASH,
@@ -123,9 +125,7 @@ class StatusVerdictTest {
       cluster.members().forEach(member -> backups.put(member.id(), member.disk()));
       for (int count = 1 + random.nextInt(5); count > 0; count--) {
         apply(
-            random.nextInt(3) == 0
-                ? Fault.RESTART
-                : Fault.values()[random.nextInt(Fault.values().length)],
+            random.nextInt(3) == 0 ? Fault.RESTART : FAULTS.get(random.nextInt(FAULTS.size())),
             any());
         cluster.pass(Duration.ofMillis(random.nextInt(3_000)));
       }
