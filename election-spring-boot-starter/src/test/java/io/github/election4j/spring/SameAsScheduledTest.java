@@ -5,6 +5,7 @@
 package io.github.election4j.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -391,7 +392,8 @@ class SameAsScheduledTest {
           assertThrows(
               Exception.class, () -> new JobApplication(Listed.class).run(arguments).close());
 
-      assertTrue(failure.getMessage().contains("election.standalone"), failure::getMessage);
+      // A port is also busy in a rolling restart, where that advice would be dangerous.
+      assertFalse(failure.getMessage().contains("election.standalone"), failure::getMessage);
     }
   }
 

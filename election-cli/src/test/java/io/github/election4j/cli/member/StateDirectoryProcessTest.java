@@ -56,7 +56,7 @@ class StateDirectoryProcessTest {
     String message = String.join(" ", result.messages());
     assertTrue(message.contains("'" + state + "'"), message);
     assertTrue(message.contains(reason), message);
-    assertTrue(message.contains("choose "), message);
+    assertTrue(message.contains("chown"), message);
   }
 
   @Test

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.driver;
 
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
@@ -32,11 +33,11 @@ final class ClusterWatch {
 
   private NodeView latest;
 
-  ClusterWatch(LeaderWork work, NodeView first, long heartbeatNanos, long identity) {
+  ClusterWatch(LeaderWork work, NodeView first, ElectionSettings.Timing timing, long identity) {
     keepsVotes = identity != ConfigurationMember.VOLATILE_IDENTITY;
     this.work = work;
     latest = first;
-    this.heartbeatNanos = heartbeatNanos;
+    heartbeatNanos = timing.heartbeatInterval().toNanos();
   }
 
   /** Called before the state machine processes {@code input}. */

@@ -199,12 +199,7 @@ public final class GroupDriver {
     work =
         new LeaderWork(
             newWorkHost(), outputs.launcher(), settings.handOver().taskGrace(), jobGrace);
-    watch =
-        new ClusterWatch(
-            work,
-            view.current(),
-            settings.timing().heartbeatInterval().toNanos(),
-            machine.sender().identity());
+    watch = new ClusterWatch(work, view.current(), settings.timing(), machine.sender().identity());
     lifecycle = new LeadershipLifecycle(view, work, outputs.events(), listener, platform);
   }
 
