@@ -555,4 +555,13 @@ class ReplicaPolicyTest extends PlayedReplicas {
     search(2);
     assertTrue(stalled);
   }
+
+  @Test
+  @DisplayName(
+      "A replica does not report that the list lacks it before the first lookup has returned")
+  void waitsForFirstLookup() {
+    String text =
+        policy.review(without(Configuration.NONE), false, wallMillis(), now).progress().text();
+    assertTrue(text.endsWith("Waiting for the first lookup of the list."), text);
+  }
 }

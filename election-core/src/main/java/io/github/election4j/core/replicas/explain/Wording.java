@@ -140,11 +140,14 @@ public final class Wording {
 
   private Explanation untilListed() {
     String address = settings.self().address();
+    if (book.latestAnswer().isEmpty()) {
+      return waiting(
+          settings.pod().isEmpty()
+              ? "for the first lookup of " + list
+              : "for the first answer of the API server");
+    }
     if (settings.pod().isEmpty()) {
       return waiting("until %s includes this replica's address, %s".formatted(list, address));
-    }
-    if (book.latestAnswer().isEmpty()) {
-      return waiting("for the first answer of the API server");
     }
     return waiting(
             "until the replica list includes this replica's pod, %s, at %s"
