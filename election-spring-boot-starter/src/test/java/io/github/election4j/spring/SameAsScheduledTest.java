@@ -364,8 +364,8 @@ class SameAsScheduledTest {
 
   @Test
   @DisplayName(
-      "The starter suggests election.standalone if a replica is waiting for other replicas, or if"
-          + " the replica's port is in use")
+      "The starter suggests election.standalone if a replica is waiting for other replicas, but"
+          + " not if the replica's port is in use")
   void standalone() throws IOException {
     List<String> lines = new CopyOnWriteArrayList<>();
     String own = FreePorts.nextAddress();

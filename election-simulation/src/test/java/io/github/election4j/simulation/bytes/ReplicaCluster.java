@@ -31,7 +31,6 @@ import java.util.stream.Stream;
 final class ReplicaCluster implements ReplicaHosts {
 
   private final RunContext run;
-
   private final List<NodeClock> clocks;
   private final Network network;
   private final NameService names;
@@ -43,7 +42,6 @@ final class ReplicaCluster implements ReplicaHosts {
 
   ReplicaCluster(RunContext run, ReplicaPlan plan) {
     this.run = run;
-
     RandomGenerator random = run.dice().split();
     clocks = Stream.generate(() -> ReplicaPlan.newClock(random)).limit(plan.hosts()).toList();
     network = new Network(run, plan.hosts());
