@@ -109,13 +109,18 @@ final class Excuses {
     long wall = history.wallNanos();
     if (jumpNanos < -MINUTE) {
       shownTwice.add(new Interval(shownSince, wall + history.plan.skewNanos()));
+      // Of the earlier ticks, a leader has caught up only the latest.
+      history.plan.jobs().stream()
+          .filter(Job::hasTicks)
+          .map(job -> job.ticks().latest(shownSince))
+          .forEach(tick -> shownTwice.add(new Interval(tick, tick)));
       // A leader notices the new time within a second, and continues from then.
       shownTwice.add(
           new Interval(
               wall + jumpNanos - 86_400 * SECOND,
               wall + jumpNanos + 3 * SECOND + history.plan.skewNanos()));
     }
-    shownSince = jumpNanos > MINUTE ? wall + jumpNanos - 86_400 * SECOND : shownSince;
+    shownSince = jumpNanos > MINUTE ? wall + jumpNanos : shownSince;
   }
 
   /** Takes the wall times at the beginning and at the end of a fault. */
@@ -181,7 +186,7 @@ final class Excuses {
 
   private boolean wasReportedAsUnfinished(JobThread run) {
     return history.wasReported(run.job, run.scheduledNanos, Kind.UNFINISHED)
-        || history.wasWarnedOf(run.job, run.scheduledNanos);
+        || history.warnedAt(run.job, run.scheduledNanos).findAny().isPresent();
   }
 
   /** A loss of memory does not affect the end of a run that a surviving process or file has. */
@@ -233,9 +238,10 @@ final class Excuses {
 
   /**
    * Whether a leader may be in doubt about a tick: the tick is from before a leadership at whose
-   * start too few voters remembered.
+   * start too few voters remembered. That is judged as of the warning, because later leaderships
+   * neither justify a warning nor make it wrong.
    */
-  boolean allowDoubt(Job job, long tick) {
+  boolean allowDoubt(Job job, long tick, long warnedAt) {
     List<JobTenure> later =
         history
             .tenures()
@@ -245,22 +251,24 @@ final class Excuses {
             Excuse.FEW_REMEMBER,
             job,
             tick,
-            hadFaultSincePlanned(job)
-                && later.stream().anyMatch(each -> !each.process.memory.hadMajorityIn(each.term)))
+            hadFaultSincePlanned(job, warnedAt)
+                && later.stream()
+                    .filter(each -> each.gainedAt <= warnedAt)
+                    .anyMatch(each -> !each.process.memory.hadMajorityIn(each.term)))
         || apply(Excuse.NO_RECORDS, job, tick, !later.isEmpty() && history.hadLegacyMemberSince(0));
   }
 
   /** Orderly restarts pass the records on, however few voters have had the time to receive them. */
-  private boolean hadFaultSincePlanned(Job job) {
+  private boolean hadFaultSincePlanned(Job job, long untilAt) {
     long writtenAt =
         history
             .tenures()
-            .filter(tenure -> tenure.hasEnded() && hadTimeToWrite(tenure, tenure.gainedAt))
+            .filter(tenure -> tenure.endedAt <= untilAt && hadTimeToWrite(tenure, tenure.gainedAt))
             .filter(tenure -> history.possessionsOf(job).anyMatch(each -> each.spans(tenure)))
             .mapToLong(tenure -> tenure.gainedAt)
             .max()
             .orElse(0);
-    return !history.wasCalmBetween(writtenAt, NEVER);
+    return !history.wasCalmBetween(writtenAt, untilAt);
   }
 
   boolean hadClockSetBack() {
@@ -352,8 +360,9 @@ final class Excuses {
         || apply(Excuse.LEADER_LACKS_JOB, job, tick, isCoveredByOtherSchedule(job, tick))) {
       return true;
     }
-    // A leader may have measured the window before the clock was set back. That counts only up to
-    // a minute, because after a larger step the leader must continue from its own time.
+    // A leader may have measured the window or the time of a registration before the clock was set
+    // back. That counts only up to a minute, because after a larger step the leader must continue
+    // from its own time.
     long setBackNanos =
         history
             .offsetsSince(0)
@@ -383,7 +392,11 @@ final class Excuses {
       // The record of this leader reached the later ones, so the job was not new to them.
       isBeforeRegistration &= !(hasWritten && isKept);
       isBeforeRegistration |=
-          own.stream().anyMatch(each -> tick <= each.process.latestWallOf(each.fromAt));
+          own.stream()
+              .anyMatch(
+                  each ->
+                      history.trueTimeOf(tick)
+                          <= each.fromAt + setBackNanos + each.process.skewNanos());
       if (isBeforeRegistration && own.stream().noneMatch(each -> each.spans(tenure))) {
         break;
       }

@@ -196,7 +196,7 @@ final class JobCluster extends Cluster {
         List.of(
             leader -> {
               if (clockSettings++ == 0) {
-                setClocksAndCorrect(3_600 * SECOND);
+                suffer(this::crashWhileClocksAreAhead, leader);
               }
               resign(leader());
             }));
@@ -529,6 +529,16 @@ final class JobCluster extends Cluster {
         pass(2 * SECOND);
       }
     }
+  }
+
+  /** The leader must crash, because it would otherwise correct its own records. */
+  private void crashWhileClocksAreAhead(SimulatedNode first) {
+    history.setClocks(3_600 * SECOND);
+    pass(2 * SECOND);
+    SimulatedNode leader = leader();
+    leader.crash();
+    history.setClocks(-3_600 * SECOND);
+    leader.start();
   }
 
   private void setClocksAndCorrect(long jumpNanos) {

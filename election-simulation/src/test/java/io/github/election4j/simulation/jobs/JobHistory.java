@@ -41,8 +41,8 @@ public final class JobHistory {
 
   private record Line(long at, String process, String text) {}
 
-  /** An event of the log, and the wall time of the process that has logged it. */
-  private record Logged(JobEvent event, long wallNanos) {}
+  /** An event of the log, with the true time and the wall time of the process that logged it. */
+  private record Logged(JobEvent event, long at, long wallNanos) {}
 
   /** From a true time on, the wall time is that time plus {@code nanos}, without skew. */
   private record Offset(long sinceAt, long nanos) {}
@@ -246,7 +246,7 @@ public final class JobHistory {
             + " of "
             + trueTimeOf(JobPlan.nanosOf(event.tick())) / MILLISECOND
             + " ms");
-    logged.add(new Logged(event, wallNanos));
+    logged.add(new Logged(event, timeline.now(), wallNanos));
   }
 
   /** Tells the excuses if a crash has left too few of these voters running. */
@@ -311,19 +311,20 @@ public final class JobHistory {
                     && JobPlan.nanosOf(event.tick()) == tick);
   }
 
-  /** Whether a leader has warned of a period that contains this tick. */
-  boolean wasWarnedOf(Job job, long tick) {
+  /** When leaders have warned of a period that contains this tick. */
+  LongStream warnedAt(Job job, long tick) {
     return logged.stream()
         .filter(each -> each.event.job().equals(job.name()))
         .filter(each -> tick <= each.wallNanos)
-        .anyMatch(
+        .filter(
             each ->
                 switch (each.event.kind()) {
                   case SKIPPED_IN_DOUBT, RUN_IN_DOUBT, LEFT_TO_LEGACY_MEMBER ->
                       JobPlan.nanosOf(each.event.tick()) <= tick;
 
                   default -> false;
-                });
+                })
+        .mapToLong(Logged::at);
   }
 
   boolean wasWarnedOfClock(Job job) {

@@ -321,7 +321,7 @@ public final class JobProcess implements TaskLauncher {
     return JobPlan.nanosOf(platform.wallTime());
   }
 
-  private long skewNanos() {
+  long skewNanos() {
     return wallNanos() - history.wallNanos();
   }
 

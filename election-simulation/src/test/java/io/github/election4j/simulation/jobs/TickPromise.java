@@ -173,7 +173,7 @@ final class TickPromise {
   }
 
   private boolean wasDoubted(Job job, long tick) {
-    return history.wasWarnedOf(job, tick) && excuses.allowDoubt(job, tick);
+    return history.warnedAt(job, tick).anyMatch(at -> excuses.allowDoubt(job, tick, at));
   }
 
   private boolean wasGivenUp(Job job, long tick) {
@@ -268,7 +268,7 @@ final class TickPromise {
   void checkEvent(Job job, Kind kind, long tick) {
     boolean hasCause =
         switch (kind) {
-          case SKIPPED_IN_DOUBT, RUN_IN_DOUBT -> excuses.allowDoubt(job, tick);
+          case SKIPPED_IN_DOUBT, RUN_IN_DOUBT -> excuses.allowDoubt(job, tick, process.now());
           case GIVEN_UP -> mayGiveUp(job, tick);
           case UNFINISHED ->
               possibleCrashes(job, tick) > 0
