@@ -81,6 +81,9 @@ final class Excuses {
 
   private long shownSince;
 
+  /** When the clocks were last set back by over a minute. */
+  private long setBackAt = NEVER;
+
   Excuses(JobHistory history, long wallNanos) {
     this.history = history;
     shownSince = wallNanos;
@@ -108,6 +111,7 @@ final class Excuses {
   void onClocksSet(long jumpNanos) {
     long wall = history.wallNanos();
     if (jumpNanos < -MINUTE) {
+      setBackAt = history.timeline.now();
       shownTwice.add(new Interval(shownSince, wall + history.plan.skewNanos()));
       // Of the earlier ticks, a leader has caught up only the latest.
       history.plan.jobs().stream()
@@ -139,12 +143,26 @@ final class Excuses {
             Excuse.CLOCK_SET_BACK,
             job,
             tick,
-            shownTwice.stream().anyMatch(shown -> shown.contains(tick)))
+            shownTwice.stream().anyMatch(shown -> shown.contains(tick))
+                || (mayHaveFutureRecord(job, tick) && history.wasWarnedOfClock(job, tick)))
         || apply(
             Excuse.NO_RECORDS,
             job,
             tick,
             history.plan.hasLegacyMembers() && isUnknownToLegacyMembers(tick));
+  }
+
+  /**
+   * Whether a record from before the clocks were set back may still have existed at a tick. A run
+   * corrects the record, but not in a legacy member or in an old file.
+   */
+  private boolean mayHaveFutureRecord(Job job, long tick) {
+    return hadClockSetBack()
+        && (history.hadLegacyMemberSince(setBackAt)
+            || lossesSince(setBackAt) > 0
+            || history
+                .ticksOf(job)
+                .noneMatch(run -> run.startedAt > setBackAt && run.scheduledNanos < tick));
   }
 
   /** Whether {@code run} may start although {@code earlier} has covered its tick. */
@@ -272,7 +290,7 @@ final class Excuses {
   }
 
   boolean hadClockSetBack() {
-    return !shownTwice.isEmpty();
+    return setBackAt != NEVER;
   }
 
   long lossesSince(long at) {

@@ -327,8 +327,9 @@ public final class JobHistory {
         .mapToLong(Logged::at);
   }
 
-  boolean wasWarnedOfClock(Job job) {
+  boolean wasWarnedOfClock(Job job, long sinceWall) {
     return logged.stream()
+        .filter(each -> each.wallNanos >= sinceWall)
         .map(Logged::event)
         .anyMatch(
             event -> event.kind() == JobEvent.Kind.WRONG_CLOCK && event.job().equals(job.name()));

@@ -101,7 +101,10 @@ final class TickPromise {
                     && !history.hadLegacyMemberSince(last.startedAt))
         .ifPresent(
             last ->
-                require(history.wasWarnedOfClock(run.job), run, "overrides a record in silence"));
+                require(
+                    history.wasWarnedOfClock(run.job, Long.MIN_VALUE),
+                    run,
+                    "overrides a record in silence"));
   }
 
   private boolean followsOtherSchedule(Job job) {
