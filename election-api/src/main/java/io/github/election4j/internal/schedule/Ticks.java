@@ -30,18 +30,24 @@ final class Ticks {
   private static final int MAX_SPANS = 64;
 
   /**
-   * The ticks from {@code first} to {@code last} are done. {@code ranAt} is the time at which the
-   * tick {@code last} ran.
+   * The ticks from {@code first} to {@code last} are done. {@code ranNanos} is the monotonic time
+   * at which the tick {@code last} ran.
    */
-  private record Span(Instant first, Instant last, Now ranAt) {
+  private record Span(Instant first, Instant last, long ranNanos) {
 
     boolean contains(Instant tick) {
       return !tick.isBefore(first) && !tick.isAfter(last);
     }
 
+    /**
+     * Returns whether the span may grow to {@code tick}. It must not grow much faster than the
+     * monotonic clock, because it would then cover ticks that become due after a wrong clock is
+     * corrected. Comparing the wall times of the two starts would miss a jump between the claim of
+     * {@code last} and its start.
+     */
     boolean isContinuedBy(Instant tick, Now now) {
-      Duration jump = Duration.between(ranAt.wall(), now.wallAt(ranAt.nanos())).abs();
-      return tick.isAfter(last) && jump.compareTo(MAX_SLEW) <= 0;
+      Duration elapsed = Duration.ofNanos(now.nanos() - ranNanos);
+      return tick.isAfter(last) && !tick.isAfter(last.plus(elapsed).plus(MAX_SLEW));
     }
   }
 
@@ -85,7 +91,7 @@ final class Ticks {
       // If the tick that ran last is in the future, the wall clock has been set back since that
       // run.
       Span span = done.getLast();
-      own = span.last().isAfter(now.wall()) ? now.wallAt(span.ranAt().nanos()) : span.last();
+      own = span.last().isAfter(now.wall()) ? now.wallAt(span.ranNanos()) : span.last();
     }
     next = firstAfter(own.isAfter(covered) ? own : covered);
   }
@@ -162,7 +168,7 @@ final class Ticks {
 
   private void markDone(Instant tick, Now now) {
     boolean continues = !done.isEmpty() && done.getLast().isContinuedBy(tick, now);
-    done.add(new Span(continues ? done.removeLast().first() : tick, tick, now));
+    done.add(new Span(continues ? done.removeLast().first() : tick, tick, now.nanos()));
     if (done.size() > MAX_SPANS) {
       done.removeFirst();
     }
