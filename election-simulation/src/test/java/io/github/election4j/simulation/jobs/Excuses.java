@@ -144,7 +144,7 @@ final class Excuses {
             job,
             tick,
             shownTwice.stream().anyMatch(shown -> shown.contains(tick))
-                || (mayHaveFutureRecord(job, tick) && history.wasWarnedOfClock(job, tick)))
+                || (mayHaveFutureRecord(job, tick) && isLastBeforeClockWarning(job, tick)))
         || apply(
             Excuse.NO_RECORDS,
             job,
@@ -163,6 +163,11 @@ final class Excuses {
             || history
                 .ticksOf(job)
                 .noneMatch(run -> run.startedAt > setBackAt && run.scheduledNanos < tick));
+  }
+
+  /** A leader that overrides a future record loses the one tick that it would have caught up. */
+  private boolean isLastBeforeClockWarning(Job job, long tick) {
+    return history.clockWarnings(job).anyMatch(wall -> job.ticks().latest(wall) == tick);
   }
 
   /** Whether {@code run} may start although {@code earlier} has covered its tick. */
@@ -256,8 +261,8 @@ final class Excuses {
 
   /**
    * Whether a leader may be in doubt about a tick: the tick is from before a leadership at whose
-   * start too few voters remembered. That is judged as of the warning, because later leaderships
-   * neither justify a warning nor make it wrong.
+   * start too few voters remembered. Only the leaderships up to {@code warnedAt} count, because
+   * later leaderships neither justify a warning nor make it wrong.
    */
   boolean allowDoubt(Job job, long tick, long warnedAt) {
     List<JobTenure> later =

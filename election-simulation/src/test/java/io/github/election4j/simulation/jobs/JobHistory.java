@@ -327,12 +327,12 @@ public final class JobHistory {
         .mapToLong(Logged::at);
   }
 
-  boolean wasWarnedOfClock(Job job, long sinceWall) {
+  /** The wall times at which leaders have warned that the job's record is from the future. */
+  LongStream clockWarnings(Job job) {
     return logged.stream()
-        .filter(each -> each.wallNanos >= sinceWall)
-        .map(Logged::event)
-        .anyMatch(
-            event -> event.kind() == JobEvent.Kind.WRONG_CLOCK && event.job().equals(job.name()));
+        .filter(each -> each.event.kind() == JobEvent.Kind.WRONG_CLOCK)
+        .filter(each -> each.event.job().equals(job.name()))
+        .mapToLong(Logged::wallNanos);
   }
 
   // ---- the report

@@ -102,7 +102,7 @@ final class TickPromise {
         .ifPresent(
             last ->
                 require(
-                    history.wasWarnedOfClock(run.job, Long.MIN_VALUE),
+                    history.clockWarnings(run.job).findAny().isPresent(),
                     run,
                     "overrides a record in silence"));
   }
