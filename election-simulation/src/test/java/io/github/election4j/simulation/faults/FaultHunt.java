@@ -83,9 +83,9 @@ final class FaultHunt {
     return true;
   }
 
-  /** A hunt in the byte-level simulation goes far beyond the seeds that its own tests run. */
+  /** A seed that also fails with the correct code would seem to expose every planted fault. */
   private static boolean failsWithoutFault(Ground ground, long seed) {
-    return ground == Ground.BYTES && new SeededRuns().run(ground, seed).broken().isPresent();
+    return new SeededRuns().run(ground, seed).broken().isPresent();
   }
 
   /** Writes the table if {@code -Dgolden.update} asks for it. */
