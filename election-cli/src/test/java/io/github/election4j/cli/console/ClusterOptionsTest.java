@@ -40,14 +40,17 @@ class ClusterOptionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"a", "a=", "=h:1", "a=h", "a=h:", "a=:1", "a=h:0", "a=h:65536", "a=h:x", "a:1=h"})
+  @ValueSource(strings = {"a", "=h:1", "a=h:", "a=:1", "a=h:0", "a=h:65536"})
   @DisplayName("--member refuses a value that does not have the form ID=HOST:PORT")
   void refusesOtherForms(String text) {
-    // Only an address without a numeric port could be meant for a custom transport.
-    boolean lacksPort = List.of("a=", "a=h", "a=h:x", "a:1=h").contains(text);
-    String entry = lacksPort ? "--member: other address" : "--member: other form";
-    assertWording(entry, fault(text).replace("'" + text + "'", "'TEXT'"));
+    assertWording("--member: other form", fault(text).replace("'" + text + "'", "'TEXT'"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a=", "a=h", "a=h:x", "a:1=h"})
+  @DisplayName("The refusal of an address without a numeric port mentions custom transports")
+  void refusesOtherAddresses(String text) {
+    assertWording("--member: other address", fault(text).replace("'" + text + "'", "'TEXT'"));
   }
 
   @Test
