@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * <p>Storing only the latest tick would be simpler, but a job would then stop for a year if the
  * wall clock had once been a year ahead. So the completed ticks are stored as ranges, and a new
- * {@link Span} begins whenever the wall clock jumps.
+ * {@link Span} begins whenever the wall clock may have jumped.
  */
 final class Ticks {
 
@@ -30,24 +30,25 @@ final class Ticks {
   private static final int MAX_SPANS = 64;
 
   /**
-   * The ticks from {@code first} to {@code last} are done. {@code ranNanos} is the monotonic time
-   * at which the tick {@code last} ran.
+   * The ticks from {@code first} to {@code last} are done. The tick {@code first} started at {@code
+   * began}, and the tick {@code last} at the monotonic time {@code ranNanos}.
    */
-  private record Span(Instant first, Instant last, long ranNanos) {
+  private record Span(Instant first, Instant last, Now began, long ranNanos) {
 
     boolean contains(Instant tick) {
       return !tick.isBefore(first) && !tick.isAfter(last);
     }
 
     /**
-     * Returns whether the span may grow to {@code tick}. It must not grow much faster than the
-     * monotonic clock, because it would then cover ticks that become due after a wrong clock is
-     * corrected. Comparing the wall times of the two starts would miss a jump between the claim of
-     * {@code last} and its start.
+     * Returns whether the span may grow to {@code tick}. A span must not reach across a jump of the
+     * wall clock, because it would then cover ticks that become due after the clock is corrected.
+     * {@code jump} misses a jump between the claim of {@code first} and its start, so the span must
+     * also not grow much faster than the monotonic clock.
      */
     boolean isContinuedBy(Instant tick, Now now) {
-      Duration elapsed = Duration.ofNanos(now.nanos() - ranNanos);
-      return tick.isAfter(last) && !tick.isAfter(last.plus(elapsed).plus(MAX_SLEW));
+      Duration jump = Duration.between(began.wallAt(now.nanos()), now.wall()).abs();
+      Instant limit = first.plusNanos(now.nanos() - began.nanos()).plus(MAX_SLEW);
+      return jump.compareTo(MAX_SLEW) <= 0 && tick.isAfter(last) && !tick.isAfter(limit);
     }
   }
 
@@ -168,7 +169,8 @@ final class Ticks {
 
   private void markDone(Instant tick, Now now) {
     boolean continues = !done.isEmpty() && done.getLast().isContinuedBy(tick, now);
-    done.add(new Span(continues ? done.removeLast().first() : tick, tick, now.nanos()));
+    Span span = continues ? done.removeLast() : new Span(tick, tick, now, now.nanos());
+    done.add(new Span(span.first(), tick, span.began(), now.nanos()));
     if (done.size() > MAX_SPANS) {
       done.removeFirst();
     }
