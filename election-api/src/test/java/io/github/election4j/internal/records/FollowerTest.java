@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The replication of job records on a follower")
 class FollowerTest {
@@ -84,5 +86,29 @@ class FollowerTest {
 
     assertTrue(members.isGenuine("a", -7) && LED.isGenuine("a", -8));
     assertFalse(members.isGenuine("a", -8));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"599, false", "600, true"})
+  @DisplayName("A follower drops expired records in a new term once it has run for ten minutes")
+  void sweepsInNewTerm(long seconds, boolean drops) {
+    store.write(TestRecords.record("job"), 1);
+    poll(0);
+    follower.update(
+        new Members("b", 2, LED.leader(), LED.configuration()),
+        seconds * SECOND,
+        Instant.EPOCH.plus(Duration.ofDays(2)));
+
+    assertEquals(drops, store.isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"READ, LAST_RECORDS", "APPEND, NOT_FOLLOWING"})
+  @DisplayName("Before the leader's first heartbeat, a follower answers a read but refuses records")
+  void beforeFirstHeartbeat(RecordMessage.Kind request, RecordMessage.Kind reply) {
+    Members unled = new Members("b", 1, Optional.empty(), LED.configuration());
+    follower.update(unled, 0, Instant.EPOCH);
+
+    assertEquals(reply, follower.answer("a", RecordMessage.of(request, 1, 0), unled).kind());
   }
 }

@@ -19,6 +19,8 @@ import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("RecordCodec")
 class RecordCodecTest {
@@ -194,5 +196,16 @@ class RecordCodecTest {
                 new JobRecord.Start(Instant.EPOCH, Instant.EPOCH, "no id", 1, false)))) {
       assertThrows(IOException.class, () -> copyOf(invalid));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"000f4242, 3b9aca00, an invalid time", "0701010001, 0701010401, an unknown outcome"})
+  @DisplayName("RecordCodec refuses a time or an outcome that is just out of range")
+  void refusesValue(String valid, String invalid, String cause) {
+    String hex = HexFormat.of().formatHex(RecordCodec.encode("a", 5, MESSAGE).body());
+    Envelope wrong = new Envelope("a", 4, HexFormat.of().parseHex(hex.replace(valid, invalid)));
+
+    Exception refusal = assertThrows(IOException.class, () -> RecordCodec.decode(wrong));
+    assertTrue(refusal.getMessage().contains(cause), refusal::getMessage);
   }
 }

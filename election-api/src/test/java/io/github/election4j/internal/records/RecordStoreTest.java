@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -166,6 +168,7 @@ class RecordStoreTest {
 
     store.removeOutdated(1, dayLater);
     assertEquals(List.of("own", "gone"), names());
+    assertEquals(List.of("own"), store.all(dayLater.plusSeconds(1)).map(JobRecord::name).toList());
     store.removeOutdated(1, dayLater.plusSeconds(1));
     assertEquals(List.of("own"), names());
   }
@@ -211,5 +214,54 @@ class RecordStoreTest {
     assertEquals(3, store.position());
     assertTrue(store.hasLaterTerm(1, 4) && store.hasLaterTerm(2, 2) && store.hasLaterTerm(1, 1));
     assertFalse(store.hasLaterTerm(2, 3) || store.hasLaterTerm(0, 5) || store.hasLaterTerm(3, 0));
+  }
+
+  @Test
+  @DisplayName("The file gets the record of each job, but not the record of a doubt")
+  void savesNoDoubt() {
+    List<Supplier<Stream<JobRecord>>> sources = new ArrayList<>();
+    store.restore(
+        new RecordFile() {
+          @Override
+          public List<JobRecord> open(Supplier<Stream<JobRecord>> current) {
+            sources.add(current);
+            return List.of();
+          }
+        });
+    store.write(TestRecords.record("job"), 1);
+    store.write(TestRecords.record(JobRecord.DOUBT), 1);
+
+    assertEquals(List.of("job"), sources.getFirst().get().map(JobRecord::name).toList());
+  }
+
+  @Test
+  @DisplayName("RecordStore evicts a tenth of its capacity when a new record exceeds the limit")
+  void evictsTenth() {
+    IntConsumer writeKilobyte =
+        job ->
+            store.write(
+                JobRecord.of(
+                    "job" + (10_000 + job), "x".repeat(392), Instant.EPOCH, Optional.empty()),
+                1);
+    IntStream.range(0, 10_000).forEach(writeKilobyte);
+    writeKilobyte.accept(0);
+    assertEquals(10_000, names().size());
+
+    writeKilobyte.accept(10_000);
+    assertEquals(9_000, names().size());
+  }
+
+  @Test
+  @DisplayName(
+      "A message is filled up to its limit, and its range ends before the first record that is left"
+          + " out")
+  void fullMessage() {
+    RecordStore small =
+        new RecordStore(name -> true, 2 * RecordCodec.sizeOf(TestRecords.record("a")));
+    List.of("a", "b", "c").forEach(name -> small.write(TestRecords.record(name), 1));
+    RecordMessage message = small.changesAfter(0, RecordMessage.Kind.APPEND, 1);
+
+    assertEquals(small.inOrder().subList(0, 2), message.records());
+    assertEquals(2, message.through());
   }
 }

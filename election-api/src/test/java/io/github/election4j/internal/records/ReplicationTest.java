@@ -6,6 +6,7 @@ package io.github.election4j.internal.records;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.JobStatus.Outcome;
@@ -666,5 +667,118 @@ class ReplicationTest {
     configuration = TestRecords.voters(2, "a", "b");
 
     assertEquals(List.of("b"), poll().stream().map(RecordCall::peer).toList());
+  }
+
+  @Test
+  @DisplayName("A leader that steps down within its term stops writing")
+  void stepsDown() {
+    lead("a");
+    members
+        .get("a")
+        .update(new Members("a", term, Optional.empty(), configuration), nanos, Instant.EPOCH);
+
+    assertEquals(Optional.empty(), members.get("a").writer());
+  }
+
+  @Test
+  @DisplayName("The confirmations of the remaining voters still count after a membership change")
+  void keepsConfirmations() {
+    RecordLeader a = lead("a");
+    long position = a.write(TestRecords.record("job"), true);
+    settle();
+    configuration = TestRecords.voters(2, "a", "b");
+    update("a");
+
+    assertTrue(a.isCommitted(position));
+  }
+
+  @Test
+  @DisplayName(
+      "A new leader relies on the records of voters that have missed one membership change")
+  void adjacentConfiguration() {
+    lead("a");
+    unreachable.add("a");
+    configuration = TestRecords.voters(2, "a", "b", "c");
+
+    assertEquals(CERTAIN, lead("b").result());
+  }
+
+  @Test
+  @DisplayName(
+      "Each reply of a long read counts as progress, with a number that no write's progress has")
+  void progressOfRead() {
+    handOverManyRecords();
+    elect("c");
+    List<RecordCall> reads = poll();
+    long before = members.get("c").progress().orElseThrow();
+    deliver(reads.getFirst());
+    long after = members.get("c").progress().orElseThrow();
+
+    assertNotEquals(before, after);
+    assertTrue(before < 0 && after < 0);
+  }
+
+  @Test
+  @DisplayName(
+      "If most voters keep no records, a write is committed when the other voters have confirmed"
+          + " it")
+  void legacyMajority() {
+    configuration = TestRecords.voters(1, "a", "b", "c", "d", "e");
+    elect("a");
+    List<RecordCall> reads = poll();
+    deliver(reads.removeFirst());
+    reads.forEach(call -> call.receiver().onUnsupported());
+    settle();
+    RecordLeader a = members.get("a").writer().orElseThrow();
+    long position = a.write(TestRecords.record("job"), true);
+    assertFalse(a.isCommitted(position));
+
+    settle();
+    assertTrue(a.isCommitted(position));
+  }
+
+  @Test
+  @DisplayName("A write that is not urgent waits a second, and does not revoke a confirmed flush")
+  void writeAfterFlush() {
+    RecordLeader a = lead("a");
+    a.flush();
+    settle();
+    a.write(TestRecords.record("poller"), false);
+    assertEquals(List.of(), poll());
+
+    nanos += SECOND;
+    assertEquals(2, poll().size());
+    assertFalse(a.awaitsFlush());
+  }
+
+  @Test
+  @DisplayName(
+      "A reply for another term confirms nothing, and the voter is called again without records")
+  void replyOfOtherTerm() {
+    RecordLeader a = lead("a");
+    long position = a.write(TestRecords.record("job"), true);
+    poll()
+        .getFirst()
+        .receiver()
+        .onReply(RecordMessage.of(RecordMessage.Kind.APPENDED, term + 1, position), nanos);
+    nanos += SECOND;
+
+    assertFalse(a.isCommitted(position));
+    assertEquals(RecordMessage.of(RecordMessage.Kind.APPEND, term, 0), poll().getFirst().request());
+  }
+
+  @Test
+  @DisplayName("A voter catches up even if only its reply reveals that it has restarted")
+  void unnoticedRestart() {
+    lead("a").write(TestRecords.record("job"), true);
+    members.put(
+        "b",
+        new Replication(
+            new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES),
+            new LegacyMembers(),
+            ++starts));
+    settle();
+
+    assertTrue(members.get("b").isCaughtUp());
   }
 }

@@ -69,6 +69,7 @@ class ScheduleTextTest {
       String other = ScheduleText.of(by("other" + part + "x".repeat(length)));
 
       assertEquals(Math.min(95, schedule.toString().length()), plain.length());
+      assertEquals(schedule.toString().length() > 95, plain.endsWith("..."), plain);
       assertTrue(repeating.length() < 96 && ScheduleText.mayRepeat(repeating), repeating);
       assertFalse(ScheduleText.mayRepeat(plain) || ScheduleText.hasFixedDelay(plain), plain);
       assertTrue(ScheduleText.haveSameTicks(plain, repeating), plain);
