@@ -69,19 +69,6 @@ class ClaimTest extends PlayedTimetable {
     assertEquals(Optional.empty(), names.ownerOf("job"));
   }
 
-  private StartedRun call(String job) {
-    StartedRun run =
-        new StartedRun(states.get(job), StartedRun.Cause.CALL, term, now().wall(), now());
-    assertTrue(names.tryAcquire(run));
-    return run;
-  }
-
-  private void runByHand(String job, long millis) {
-    StartedRun run = call(job);
-    timetable.onCallStarted(run);
-    ends.put(run, time + millis);
-  }
-
   @Test
   @DisplayName("A run starts when its claim is confirmed, and its duration excludes that wait")
   void confirmed() {
@@ -229,7 +216,7 @@ class ClaimTest extends PlayedTimetable {
     add("job", every(1_000), 5);
     lead();
     passTo(900);
-    StartedRun run = call("job");
+    StartedRun run = acquireCall("job");
     passTo(1_200);
     timetable.onCallRefused(run, now());
     pollAt = time;
@@ -345,5 +332,43 @@ class ClaimTest extends PlayedTimetable {
             StartedRun.NEXT_RUN_FOLLOWS,
             "The run is repeated if a leader has the job within the time of atLeastOnceWithin"),
         warnings.stream().sorted().map(line -> line.replaceAll(".*its end\\. |\\.$", "")).toList());
+  }
+
+  @Test
+  @DisplayName("A claim is retracted if the clock is set back by over a minute")
+  void clockSetBack() {
+    claim();
+    wallOffset = -3_600_000;
+    answerAgain();
+    passTo(2_200);
+
+    assertEquals(List.of(1_000L), ticks("job"));
+    assertEquals(Optional.empty(), recordOf("job").running());
+  }
+
+  @Test
+  @DisplayName(
+      "Beside a voter without records, a hand-over waits for a claim instead of retracting it")
+  void besideLegacyVoter() {
+    add("early", every(1_950), 5);
+    add("job", every(2_000), 5);
+    leadWith(
+        call -> {
+          if (call.peer().equals("b")) {
+            answer(call);
+          } else {
+            call.receiver().onUnsupported();
+          }
+        },
+        TestRecords.voters(1, "a", "b", "c"));
+    passTo(1_990);
+    isSilent = true;
+    handOver();
+    passTo(2_300);
+    answerAgain();
+    passTo(2_400);
+
+    assertEquals(List.of(2_300L), starts("job"));
+    assertEquals(2_305, released);
   }
 }

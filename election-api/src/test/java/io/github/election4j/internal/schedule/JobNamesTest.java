@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Schedule;
 import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordStore;
+import io.github.election4j.internal.records.ScheduleText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -128,6 +129,7 @@ class JobNamesTest {
 
     assertEquals(List.of("launch"), logged.stream().map(JobEvent::job).toList());
     assertFalse(logged.getFirst().kind().isWarning());
+    assertTrue(logged.getFirst().text().startsWith("Job 'launch' has no further tick"));
     RecordStore store = new RecordStore(names::contains, RecordCodec.MAX_RECORDS_BYTES);
     assertEquals(Optional.empty(), names.list(store, later, true).getFirst().nextTick());
   }
@@ -154,5 +156,24 @@ class JobNamesTest {
         own.list(new RecordStore(name -> true, 1_000), start, true).stream()
             .map(each -> each.nextTick().orElseThrow().getEpochSecond())
             .toList());
+  }
+
+  @Test
+  @DisplayName("A name of 256 characters is accepted if its record just fits the transport")
+  void atLimits() {
+    String name = "x".repeat(256);
+    JobNames own =
+        new JobNames(RecordCodec.maxSizeOf(name, ScheduleText.of(VALID)), Instant.MIN, logged::add);
+    own.add(name, VALID, START, run -> false);
+
+    assertTrue(own.contains(name));
+  }
+
+  @Test
+  @DisplayName("The refusal of a schedule whose function throws gives the exception")
+  void functionThrows() {
+    String message = refusal("job", Schedule.of(after -> after.withMonth(13), ZoneOffset.UTC));
+
+    assertTrue(message.contains("its function threw java.time.DateTimeException"), message);
   }
 }

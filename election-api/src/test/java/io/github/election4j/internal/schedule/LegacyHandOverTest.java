@@ -5,6 +5,7 @@
 package io.github.election4j.internal.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -66,5 +67,43 @@ class LegacyHandOverTest extends PlayedTimetable {
 
     assertEquals(starts, starts("job").size());
     assertEquals(1 - starts, warnings.size());
+  }
+
+  @Test
+  @DisplayName("A hand-over to a member without records avoids the next tick of an overdue job")
+  void avoidsTickOfOverdueJob() {
+    add("job", every(1_000), 5_000);
+    lead();
+    passTo(2_990);
+
+    assertEquals(10 * MILLI, JobHandOver.nanosUntilClear(states.get("job"), now()));
+  }
+
+  @Test
+  @DisplayName("The wait for a moment without ticks ends with the grace period")
+  void pauseEndsAtInterrupt() {
+    add("job", every(2_000), 5);
+    leadWith(call -> call.receiver().onUnsupported());
+    passTo(4_010);
+    timetable.beginHandOver(nanos(time), nanos(4_050));
+    timetable.onOtherWorkEnded();
+    pollAt = time;
+    passTo(5_000);
+
+    assertEquals(4_050, released);
+  }
+
+  @Test
+  @DisplayName(
+      "The leader waits after a tick that has just run, but not after a tick that is in the future")
+  void lastTickInFuture() {
+    add("job", every(2_000), 5);
+    lead();
+    passTo(2_100);
+    wallOffset = -100;
+    assertEquals(200 * MILLI, JobHandOver.nanosUntilClear(states.get("job"), now()));
+
+    wallOffset = -101;
+    assertTrue(JobHandOver.nanosUntilClear(states.get("job"), now()) < 0);
   }
 }

@@ -17,6 +17,7 @@ import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.internal.records.Replication;
 import io.github.election4j.internal.records.TestRecords;
+import io.github.election4j.wire.Configuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -45,7 +46,8 @@ abstract class PlayedTimetable {
   record Run(String job, long started, long scheduled) {}
 
   final RecordStore store = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
-  final Replication replication = new Replication(store, new LegacyMembers(), 1);
+  final LegacyMembers legacy = new LegacyMembers();
+  final Replication replication = new Replication(store, legacy, 1);
   final Map<String, JobState> states = new HashMap<>();
   OpenNames names = new OpenNames();
   final Map<String, Long> durations = new HashMap<>();
@@ -53,6 +55,7 @@ abstract class PlayedTimetable {
   final List<Run> runs = new ArrayList<>();
   final List<String> warnings = new ArrayList<>();
   final List<String> notices = new ArrayList<>();
+  final List<JobEvent.Kind> kinds = new ArrayList<>();
   Timetable timetable = newTimetable();
   long term;
   long version = 1;
@@ -117,6 +120,7 @@ abstract class PlayedTimetable {
 
     @Override
     public void report(JobEvent event) {
+      kinds.add(event.kind());
       (event.kind().isWarning() ? warnings : notices).add(event.job() + " " + event.detail());
     }
 
@@ -178,6 +182,29 @@ abstract class PlayedTimetable {
     timetable = newTimetable();
   }
 
+  /** Begins a leadership whose member has missed a term and two changes of the configuration. */
+  void leadInDoubt() {
+    term++;
+    version += 2;
+    lead();
+  }
+
+  StartedRun call(String job) {
+    return new StartedRun(states.get(job), StartedRun.Cause.CALL, term, now().wall(), now());
+  }
+
+  StartedRun acquireCall(String job) {
+    StartedRun run = call(job);
+    assertTrue(names.tryAcquire(run));
+    return run;
+  }
+
+  void runByHand(String job, long millis) {
+    StartedRun run = acquireCall(job);
+    timetable.onCallStarted(run);
+    ends.put(run, time + millis);
+  }
+
   void handOver() {
     timetable.beginHandOver(nanos(time), nanos(time + 13_500));
     timetable.onOtherWorkEnded();
@@ -227,8 +254,12 @@ abstract class PlayedTimetable {
 
   /** Begins a leadership with the second voter "b", whose calls {@code voter} answers. */
   void leadWith(Consumer<RecordCall> voter) {
+    leadWith(voter, TestRecords.voters(1, "a", "b"));
+  }
+
+  void leadWith(Consumer<RecordCall> voter, Configuration configuration) {
     timetable.lead(++term, nanos(time), now());
-    Members own = new Members("a", term, Optional.of("a"), TestRecords.voters(1, "a", "b"));
+    Members own = new Members("a", term, Optional.of("a"), configuration);
     exchange =
         () -> {
           replication.update(own, nanos(time), now().wall());
