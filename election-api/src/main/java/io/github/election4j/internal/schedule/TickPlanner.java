@@ -187,9 +187,9 @@ final class TickPlanner {
           plan.covered(),
           "has a record up to "
               + plan.covered()
-              + ", which is in the future. It continues from now, and may lose or repeat a tick. If"
-              + " this process ran the job before its clock was set back, the job pauses until the"
-              + " clock has passed those runs. Check the clocks of the members.");
+              + ", which is in the future. It continues from now, and may lose or repeat a tick."
+              + " The job pauses for the ticks that this process has already run. Check the clocks"
+              + " of the members.");
       return unlessRepeatable(job, now.wall(), now);
     }
 
