@@ -25,6 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("The hand-over of scheduled jobs")
 class JobHandOverTest extends PlayedTimetable {
 
+  /** The term that the latest delivered message has marked as final, or 0. */
+  private long completeTerm;
+
   @Test
   @DisplayName(
       "A leader hands over immediately if no job is running and no scheduled run is imminent")
@@ -205,7 +208,7 @@ class JobHandOverTest extends PlayedTimetable {
   }
 
   @Test
-  @DisplayName("A leader that hands over no longer waits for the registration of a job that is due")
+  @DisplayName("A hand-over ends the wait for the registration of a job that is due")
   void lapsesAtOnce() {
     add("job", every(1_000), 5);
     lead();

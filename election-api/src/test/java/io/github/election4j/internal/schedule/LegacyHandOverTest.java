@@ -85,9 +85,7 @@ class LegacyHandOverTest extends PlayedTimetable {
     add("job", every(2_000), 5);
     leadWith(call -> call.receiver().onUnsupported());
     passTo(4_010);
-    timetable.beginHandOver(nanos(time), nanos(4_050));
-    timetable.onOtherWorkEnded();
-    pollAt = time;
+    handOver(4_050);
     passTo(5_000);
 
     assertEquals(4_050, released);

@@ -68,9 +68,6 @@ abstract class PlayedTimetable {
   /** Delivers the leader's messages, in the tests that have other voters. */
   Runnable exchange = () -> {};
 
-  /** The term that the latest delivered message has marked as final, or 0. */
-  long completeTerm;
-
   Timetable newTimetable() {
     names = new OpenNames();
     return new Timetable(store, replication, names, new Runner());
@@ -206,7 +203,11 @@ abstract class PlayedTimetable {
   }
 
   void handOver() {
-    timetable.beginHandOver(nanos(time), nanos(time + 13_500));
+    handOver(time + 13_500);
+  }
+
+  void handOver(long interruptAt) {
+    timetable.beginHandOver(nanos(time), nanos(interruptAt));
     timetable.onOtherWorkEnded();
     pollAt = time;
   }

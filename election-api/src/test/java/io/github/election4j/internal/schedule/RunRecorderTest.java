@@ -58,13 +58,12 @@ class RunRecorderTest extends PlayedTimetable {
     timetable.stop(now());
     JobRecord.Start other =
         new JobRecord.Start(Instant.ofEpochSecond(1), now().wall(), "b", ++term, false);
-    replication.writeLate(store.find("job").orElseThrow().started(other), term);
+    replication.writeLate(recordOf("job").started(other), term);
     lead();
     passTo(1_501);
 
-    assertEquals(
-        Optional.of(JobStatus.Outcome.UNKNOWN), store.find("job").orElseThrow().lastOutcome());
-    assertEquals(1, store.find("job").orElseThrow().plan().crashes());
+    assertEquals(Optional.of(JobStatus.Outcome.UNKNOWN), recordOf("job").lastOutcome());
+    assertEquals(1, recordOf("job").plan().crashes());
   }
 
   @ParameterizedTest

@@ -192,9 +192,10 @@ class TickPlannerTest extends PlayedTimetable {
     lead();
     passTo(15_900);
     add("job", every(10_000), 5);
-    passTo(17_000);
-
+    passTo(16_000);
     assertEquals(List.of(10_000L), ticks("job"));
+
+    passTo(17_000);
     assertEquals(List.of(), kinds);
   }
 
@@ -231,13 +232,13 @@ class TickPlannerTest extends PlayedTimetable {
     lead();
     passTo(1_500);
     crash();
-    JobRecord before = store.find("job").orElseThrow();
+    JobRecord before = recordOf("job");
     time = 2_500;
     term += 2;
     version += 2;
 
     read();
-    assertEquals(before, store.find("job").orElseThrow());
+    assertEquals(before, recordOf("job"));
 
     add("job", every(1_000), 800);
     timetable.lead(term, nanos(time), now());
@@ -339,10 +340,8 @@ class TickPlannerTest extends PlayedTimetable {
     passTo(9_600);
     crash();
     time = 11_000;
-    term++;
-    version += 2;
     add("report", schedule.withInitialDelay(Duration.ofSeconds(2)), 5);
-    lead();
+    leadInDoubt();
     passTo(12_000);
     lead();
     passTo(14_000);

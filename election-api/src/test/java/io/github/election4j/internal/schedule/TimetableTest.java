@@ -72,8 +72,7 @@ class TimetableTest extends PlayedTimetable {
     add("job", every(1_000), 5);
     lead();
     passTo(900);
-    StartedRun first = call("job");
-    assertTrue(names.tryAcquire(first));
+    StartedRun first = acquireCall("job");
     timetable.onCallStarted(first);
     passTo(1_100);
     first.markEnded();
@@ -287,9 +286,7 @@ class TimetableTest extends PlayedTimetable {
     crash();
     add("report", schedule, 5_000);
     lead();
-    StartedRun call = acquireCall("report");
-    timetable.onCallStarted(call);
-    ends.put(call, 200L);
+    runByHand("report", 100);
     passTo(300);
 
     assertEquals(hasStarted ? List.of(0L, 200L) : List.of(200L), starts("report"));
