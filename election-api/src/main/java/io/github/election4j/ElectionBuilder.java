@@ -213,8 +213,16 @@ public final class ElectionBuilder {
    * Closing the member includes the hand-over. On Windows, Ctrl-C runs shutdown hooks, but {@code
    * taskkill /f} and {@link Process#destroy} do not.
    *
-   * <p>Shutdown hooks run concurrently. If your own hook stops a server or connection that carries
-   * a custom transport, let that hook call {@link Election#close} first.
+   * <p>Shutdown hooks run concurrently. If your own hook closes anything that a job or task uses,
+   * or stops the server of a custom transport, let that hook close the election first. {@link
+   * Election#close} waits for the running jobs, up to their {@linkplain #taskGrace grace period}:
+   *
+   * {@snippet :
+   * Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+   *   election.close();
+   *   pool.close();
+   * }));
+   * }
    *
    * @param enabled true to install the hook; by default false, so the program must close the member
    *     itself

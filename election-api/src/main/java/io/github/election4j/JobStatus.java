@@ -25,7 +25,8 @@ public interface JobStatus {
   String name();
 
   /**
-   * Returns a human-readable description of the schedule. The format may change.
+   * Returns a human-readable description of the schedule. The format may change. A long description
+   * is shortened if this member has not registered the job with the same schedule as the leader.
    *
    * @return the description
    */
@@ -129,7 +130,7 @@ public interface JobStatus {
     /**
      * The job was interrupted, or the leader's lease ended before the job returned. With {@link
      * Schedule#atLeastOnceWithin}, this outcome also applies to a run that stopped early because of
-     * a hand-over.
+     * a hand-over, or that threw while the JVM was shutting down.
      */
     INTERRUPTED,
     /**

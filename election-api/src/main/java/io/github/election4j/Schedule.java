@@ -181,13 +181,16 @@ public final class Schedule {
    * <p>A run that returns or throws has finished, so <b>a run that throws an exception is not
    * retried.</b> A run counts as unfinished if it was killed or interrupted, if it called {@link
    * ScheduledRun#isHandingOver()} and the result was true, if it threw an exception during a
-   * hand-over, or if its thread could not be started.
+   * hand-over or while the JVM was shutting down, or if its thread could not be started. To let a
+   * run finish in a shutdown, {@linkplain ElectionBuilder#handOverOnShutdown close the election
+   * before anything that the job uses}.
    *
    * <p>The job must tolerate a second run of a tick. Without a state directory, the records are
    * lost when all members restart, so the leader repeats the latest tick after such a restart even
    * if its run had finished. For the same reason, a newly deployed job runs its latest tick, if
    * that tick is no older than {@code time}. If the leader crashes during three runs of a tick, the
-   * tick is abandoned with a warning, because the job may be the cause of the crashes.
+   * tick is abandoned with a warning, because the job may be the cause of the crashes. A run that
+   * is only interrupted, as by the loss of the lease, is repeated until {@code time} has passed.
    *
    * <p>This option cannot be used with a fixed delay, because such a job already runs at the start
    * of each leadership.

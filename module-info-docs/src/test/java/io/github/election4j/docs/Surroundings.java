@@ -25,6 +25,12 @@ abstract class Surroundings {
     void stop();
   }
 
+  /** A pool of connections that jobs use. */
+  interface Pool {
+    void close();
+  }
+
+  Pool pool;
   Store store;
   Service consumer;
   Election election;

@@ -4,6 +4,8 @@
  */
 package io.github.election4j.internal.work;
 
+import static io.github.election4j.internal.log.Loggers.isJvmShuttingDown;
+
 import io.github.election4j.JobCutShortException;
 import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.Leadership;
@@ -178,12 +180,14 @@ final class Run implements Leadership {
    *
    * @param mayRepeat whether the job uses {@code atLeastOnceWithin}. Such a job also counts as
    *     interrupted if its work may be incomplete for another reason: it got no thread, was told of
-   *     a hand-over, or threw during a hand-over, when the application may be shutting down
+   *     a hand-over, or threw during a hand-over or the JVM's shutdown. Shutdown hooks run
+   *     concurrently, so the application's hook may close what the job uses before any hand-over
+   *     begins
    */
   Outcome outcome(Optional<Throwable> thrown, boolean mayRepeat) {
     boolean isCut = thrown.isPresent() ? !isFailure(thrown.get()) : isCutShort();
-    boolean hasStopped = foundHandOver || (thrown.isPresent() && leadership.isHandingOver());
-    if (isCut || (mayRepeat && (hasStopped || lacksThread))) {
+    boolean threwAtStop = thrown.isPresent() && (leadership.isHandingOver() || isJvmShuttingDown());
+    if (isCut || (mayRepeat && (foundHandOver || threwAtStop || lacksThread))) {
       return Outcome.INTERRUPTED;
     }
     return thrown.isPresent() ? Outcome.FAILED : Outcome.SUCCEEDED;
@@ -196,6 +200,9 @@ final class Run implements Leadership {
   String whyCutShort() {
     if (cancelled.getAsBoolean() && interrupted) {
       return "the registration of its task was closed";
+    }
+    if (hasValidLease() && isJvmShuttingDown()) {
+      return "the JVM is shutting down. Close the election before anything that a job uses";
     }
     if (!leadership.isHandingOver()) {
       return "the lease was lost";

@@ -60,6 +60,7 @@ class JobServiceTest {
   void transactionAtSigterm() throws Exception {
     Path classes = compileAheadOfTime();
     assertStepsAroundSigterm(
+        JobService.class,
         List.of("> begin", "> AOT true, shutdown false", "> valid true", "> commit", "> destroyed"),
         classes + File.pathSeparator + CLASS_PATH,
         "-Dspring.aot.enabled=true");
@@ -71,6 +72,7 @@ class JobServiceTest {
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void interruptedTransaction() throws Exception {
     assertStepsAroundSigterm(
+        JobService.class,
         List.of(
             "> begin", "> AOT false, shutdown false", "> valid true", "> rollback", "> destroyed"),
         CLASS_PATH,
@@ -79,11 +81,21 @@ class JobServiceTest {
         "-Delection.close-timeout=1m");
   }
 
-  private void assertStepsAroundSigterm(List<String> steps, String classPath, String... options)
-      throws IOException {
+  @Test
+  @DisplayName("A run with atLeastOnceWithin is repeated if another shutdown hook makes it throw")
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
+  void poolClosedByHook() throws IOException {
+    for (int start = 0; start < 2; start++) {
+      assertStepsAroundSigterm(
+          PoolService.class, List.of("> running", "> INTERRUPTED, leads true"), CLASS_PATH);
+    }
+  }
+
+  private void assertStepsAroundSigterm(
+      Class<?> main, List<String> steps, String classPath, String... options) throws IOException {
     int port = FreePorts.next();
     List<String> arguments = new ArrayList<>(List.of(options));
-    arguments.add(JobService.class.getName());
+    arguments.add(main.getName());
     arguments.add("--election.id=a");
     arguments.add("--election.members=a=127.0.0.1:" + port);
     arguments.add("--election.state=" + folder.resolve("state"));
@@ -93,7 +105,7 @@ class JobServiceTest {
     BufferedReader lines = service.inputReader();
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       output.add(line);
-      if (line.startsWith("> AOT")) {
+      if (line.startsWith("> AOT") || line.equals("> running")) {
         service.toHandle().destroy();
       }
     }
