@@ -279,13 +279,15 @@ class RecipesTest {
 
   @Test
   @DisplayName(
-      "The manual's systemd units pass systemd-analyze verify, and keep restarting a member that"
+      "The manual's systemd units pass systemd-analyze verify, send SIGTERM only to the member,"
+          + " and keep restarting a member that"
           + " cannot start")
   void units() throws Exception {
     List<String> units = texts("ini", "", examples("systemd", ".service"));
     for (String unit : units) {
       assertTrue(unit.contains("\nStartLimitIntervalSec=0\n"), unit);
       assertTrue(unit.contains("\nRestartSec="), unit);
+      assertTrue(unit.contains("\nKillMode=mixed\n"), unit);
     }
     assumeTrue(Files.isExecutable(SYSTEMD), "systemd is not installed");
     for (String unit : units) {
