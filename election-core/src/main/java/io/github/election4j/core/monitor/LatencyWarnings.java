@@ -33,6 +33,8 @@ final class LatencyWarnings {
 
   private static final double REPEAT_FACTOR = 1.5;
   private static final String TIMER = "";
+  private static final String PAUSE_CAUSES =
+      "for a busy or paused machine, a CPU limit or long garbage collections";
 
   /** The next delay may be longer: the advice tolerates twice the worst so far. */
   private static final int MARGIN = 2;
@@ -78,21 +80,33 @@ final class LatencyWarnings {
 
   void onTimerLate(long nanos) {
     if (isRepeatedExcess(TIMER, nanos) && isWorse(Figure.TIMER, nanos)) {
-      warning.accept(
-          "late timer",
-          "A timer woke up %d ms late. A delay above %d ms can cause a failover. Check for a busy or paused machine, a CPU limit or long garbage collections, or %s."
-              .formatted(millis(nanos), millis(toleratedNanos), advice(nanos, toleratedNanos)));
+      warn("late timer", "A timer woke up " + millis(nanos) + " ms late", PAUSE_CAUSES, nanos);
+    }
+  }
+
+  /**
+   * Warns of the first such pause, because a job that causes pauses moves to the next leader, and
+   * no member may see a second pause.
+   */
+  void onLeaseLostInPause(long nanos) {
+    if (nanos > toleratedNanos && isWorse(Figure.TIMER, nanos)) {
+      String what = "This process paused for about " + millis(nanos) + " ms, and lost its lease";
+      warn("late timer", what, PAUSE_CAUSES, nanos);
     }
   }
 
   void onReplyLate(String peer, long nanos) {
     if (isRepeatedExcess(peer, nanos) && isWorse(Figure.REPLY, nanos)) {
-      warning.accept(
-          "late reply of " + peer,
-          "Member '%s' replied after %d ms. A delay above %d ms can cause a failover. Check the network and that member's machine and disk, or %s."
-              .formatted(
-                  peer, millis(nanos), millis(toleratedNanos), advice(nanos, toleratedNanos)));
+      String what = "Member '%s' replied after %d ms".formatted(peer, millis(nanos));
+      warn("late reply of " + peer, what, "the network and that member's machine and disk", nanos);
     }
+  }
+
+  private void warn(String topic, String what, String causes, long nanos) {
+    warning.accept(
+        topic,
+        "%s. A delay above %d ms can cause a failover. Check %s, or %s."
+            .formatted(what, millis(toleratedNanos), causes, advice(nanos, toleratedNanos)));
   }
 
   private boolean isRepeatedExcess(String source, long nanos) {

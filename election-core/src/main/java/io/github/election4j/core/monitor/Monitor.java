@@ -454,6 +454,11 @@ public final class Monitor implements GroupListener {
   }
 
   @Override
+  public void onLeaseLostInPause(long pauseNanos) {
+    latency.onLeaseLostInPause(pauseNanos);
+  }
+
+  @Override
   public void onEligibilityChanged(Set<Eligibility.Reason> reasons) {
     health.setIneligible(reasons);
     boolean before = ineligibleForOwnReason;

@@ -8,6 +8,7 @@ import io.github.election4j.ElectionEvent;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
+import io.github.election4j.Role;
 import io.github.election4j.core.driver.context.Delay;
 import io.github.election4j.core.driver.context.Eligibility;
 import io.github.election4j.core.driver.context.TimesInForce;
@@ -323,6 +324,13 @@ public final class OperatorMessages {
               "no longer active", "This member is ending its leadership: " + lost.reason() + ".");
       case ElectionEvent.LeadershipLost lost ->
           log.event("no longer active", "This member no longer leads: " + lost.reason() + ".");
+      // Not at LeadershipLost, which a leader that is handing over has already announced.
+      case ElectionEvent.RoleChanged end
+          when end.from() == Role.LEADER && cause == Cause.SUSPENDED ->
+          log.warning(
+              "clock jump",
+              "This member has stepped down, which interrupts its jobs and tasks, because %s. If this recurs, let the time service adjust the clock gradually."
+                  .formatted(end.reason()));
       case ElectionEvent.TaskOverrun overrun ->
           log.warning(
               "task overrun",

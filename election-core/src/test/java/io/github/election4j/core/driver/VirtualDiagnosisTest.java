@@ -215,4 +215,22 @@ class VirtualDiagnosisTest {
 
     assertEquals(List.of(), warnings());
   }
+
+  @Test
+  @DisplayName(
+      "A leader that loses its lease in its own pause warns of the whole pause, and names the"
+          + " setting")
+  void ownPause() {
+    electAndPickFollower();
+    VirtualMember leader = cluster.active().getFirst();
+    leader.pause();
+    pass(3);
+    leader.resume();
+    pass(1);
+
+    assertOneWarning("--stretch-up-to");
+    assertTrue(
+        leader.warnings.getFirst().matches("This process paused for about (29|30)\\d\\d ms.*"),
+        leader.warnings::toString);
+  }
 }

@@ -7,15 +7,24 @@ package io.github.election4j.core.monitor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
+import io.github.election4j.Role;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.Cause;
+import io.github.election4j.testkit.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Formatting of messages for operators")
 class OperatorMessagesTest {
@@ -53,5 +62,27 @@ class OperatorMessagesTest {
         OperatorMessages.handOver(
             IntStream.range(0, 50).mapToObj(job -> Optional.of(job + "x".repeat(9_000))).toList());
     assertTrue(many.length() < 600 && many.endsWith(" and others to finish."), many);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"LEADER, SUSPENDED, true", "CANDIDATE, SUSPENDED, false", "LEADER, RESIGNED, false"})
+  @DisplayName("Only a leader that steps down for a jump of its clock warns of the clock")
+  void clockJump(Role from, Cause cause, boolean warns) {
+    Queue<String> lines = new ConcurrentLinkedQueue<>();
+    MemberLog log = MemberLog.beforeStart("clock", "jumping");
+    log.setWording(
+        line -> {
+          lines.add(line);
+          return line;
+        });
+
+    OperatorMessages.write(
+        log, new ElectionEvent.RoleChanged(1, from, Role.FOLLOWER, "its clock was set"), cause);
+    MemberLog.flush(Await.TIMEOUT);
+
+    assertEquals(
+        warns,
+        lines.stream()
+            .anyMatch(line -> line.contains("its jobs and tasks, because its clock was set")));
   }
 }

@@ -56,6 +56,9 @@ public interface GroupListener {
 
   void onTimerLate(long lateNanos);
 
+  /** Called when the lease has expired in a pause of this process. The length is an estimate. */
+  default void onLeaseLostInPause(long pauseNanos) {}
+
   /**
    * Called when the reasons for which the member may not lead have changed. {@code reasons} is
    * empty if the member is eligible.

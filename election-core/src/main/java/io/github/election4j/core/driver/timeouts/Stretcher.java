@@ -186,6 +186,13 @@ public final class Stretcher {
   public void onLeaseExpired(long nowNanos) {
     long least = settings.leastToleratedNanos();
     onDelay(Delay.Kind.EXPIRY, Math.max(least, quorumDelayNanos(nowNanos)), nowNanos);
+    // A running process notices the expiry at once, even if its peers are silent. A late notice
+    // therefore reveals a pause of this process. The leader's timer may sleep until the lease ends,
+    // so lateNanos is only the part of the pause that the lease did not tolerate.
+    long lateNanos = nowNanos - view.current().lease().untilNanos();
+    if (view.current().lease().held() && lateNanos > settings.timing().heartbeatNanos()) {
+      listener.onLeaseLostInPause(settings.toleratedNanos(inForce.promiseNanos()) + lateNanos);
+    }
   }
 
   public void onStarted(long nowNanos) {
