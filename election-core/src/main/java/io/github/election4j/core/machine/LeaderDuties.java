@@ -167,12 +167,10 @@ final class LeaderDuties {
    */
   private static Set<String> leavingPeers(Leader leading, long nowNanos) {
     ReconfigurationState change = leading.change();
-    boolean notifiesRemoved = !NanoTime.isDue(change.removedPeers().untilNanos(), nowNanos);
-    if (change.previous().isEmpty() && !notifiesRemoved) {
+    if (change.previous().isEmpty() && change.removedPeers().isEmpty()) {
       return Set.of();
     }
-    Set<String> leaving =
-        new HashSet<>(notifiesRemoved ? change.removedPeers().members() : Set.of());
+    Set<String> leaving = new HashSet<>(change.removedPeersAt(nowNanos).keySet());
     change
         .previous()
         .ifPresent(before -> before.members().forEach(member -> leaving.add(member.id())));

@@ -7,13 +7,13 @@ package io.github.election4j.core.machine;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Effect.MembersOutcome;
-import io.github.election4j.core.machine.ReconfigurationState.RemovedPeers;
 import io.github.election4j.core.machine.RoleState.Leader;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -334,17 +334,16 @@ final class Reconfiguration {
         : leading.tenure().leaseUntilNanos();
   }
 
-  private RemovedPeers removedPeers(Leader leading, Configuration before, long nowNanos) {
-    RemovedPeers old = leading.change().removedPeers();
-    Set<String> leaving = new HashSet<>();
-    if (!NanoTime.isDue(old.untilNanos(), nowNanos)) {
-      leaving.addAll(old.members());
-    }
-    before.members().forEach(member -> leaving.add(member.id()));
+  /**
+   * A member that left earlier keeps its deadline. Otherwise frequent changes would make the leader
+   * call every member that has ever left.
+   */
+  private Map<String, Long> removedPeers(Leader leading, Configuration before, long nowNanos) {
+    Map<String, Long> leaving = leading.change().removedPeersAt(nowNanos);
+    long untilNanos = nowNanos + 2 * state.timing().maxElectionNanos();
+    before.members().forEach(member -> leaving.put(member.id(), untilNanos));
     state.configuration().members().forEach(member -> leaving.remove(member.id()));
-    return leaving.isEmpty()
-        ? RemovedPeers.NONE
-        : new RemovedPeers(Set.copyOf(leaving), nowNanos + 2 * state.timing().maxElectionNanos());
+    return Map.copyOf(leaving);
   }
 
   private void report(MembersOutcome outcome, String detail) {

@@ -6,9 +6,10 @@ package io.github.election4j.core.machine;
 
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A leader's progress in a membership change (design, section 5). Immutable.
@@ -17,24 +18,24 @@ import java.util.Set;
  *     that change
  * @param frozenLeaseNanos the time until which the promises from before that change support the
  *     lease
+ * @param removedPeers the time until which each removed member still receives heartbeats, so that
+ *     it learns of its removal
  */
 record ReconfigurationState(
     Optional<Configuration> previous,
     long frozenLeaseNanos,
     Optional<List<ConfigurationMember>> wanted,
-    RemovedPeers removedPeers,
+    Map<String, Long> removedPeers,
     boolean reportDue) {
 
   static final ReconfigurationState NONE =
-      new ReconfigurationState(Optional.empty(), 0, Optional.empty(), RemovedPeers.NONE, false);
+      new ReconfigurationState(Optional.empty(), 0, Optional.empty(), Map.of(), false);
 
-  /**
-   * Removed members that still receive heartbeats until {@code untilNanos}, so that they learn of
-   * their removal.
-   */
-  record RemovedPeers(Set<String> members, long untilNanos) {
-
-    static final RemovedPeers NONE = new RemovedPeers(Set.of(), 0);
+  /** Returns a modifiable copy of the {@code removedPeers} whose time has not passed. */
+  Map<String, Long> removedPeersAt(long nowNanos) {
+    Map<String, Long> current = new HashMap<>(removedPeers);
+    current.values().removeIf(untilNanos -> NanoTime.isDue(untilNanos, nowNanos));
+    return current;
   }
 
   /**
@@ -46,7 +47,7 @@ record ReconfigurationState(
 
   /** Whether a peer was a member before the latest step, and so may still get heartbeats. */
   boolean wasMember(String peer) {
-    return removedPeers.members().contains(peer)
+    return removedPeers.containsKey(peer)
         || previous.filter(before -> before.names(peer)).isPresent();
   }
 
@@ -69,7 +70,7 @@ record ReconfigurationState(
     return new ReconfigurationState(Optional.empty(), 0, wanted, removedPeers, reportDue);
   }
 
-  ReconfigurationState written(RemovedPeers newRemovedPeers) {
+  ReconfigurationState written(Map<String, Long> newRemovedPeers) {
     return new ReconfigurationState(
         previous, frozenLeaseNanos, wanted, newRemovedPeers, wanted.isPresent());
   }

@@ -6,6 +6,7 @@ package io.github.election4j.core.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionEvent;
@@ -316,5 +317,34 @@ class MembershipTest {
     assertTrue(
         a.events(ElectionEvent.Warning.class).getFirst().message().contains("never a backup"));
     assertFalse(a.askVote("c", 9).granted());
+  }
+
+  @Test
+  @DisplayName("Later changes do not extend the time for which a leader calls a removed member")
+  void removedMemberKeepsItsDeadline() {
+    MachineDriver a = activeLeader();
+    propose(a, "a", "b");
+    settle(a, 2, "b");
+    PeerRequest afterRemoval = a.lastCall("c", PeerRequest.Heartbeat.class);
+    changeMembersFor(a, 2 * MachineDriver.MAX_ELECTION);
+    PeerRequest last = a.lastCall("c", PeerRequest.Heartbeat.class);
+    assertNotEquals(afterRemoval, last);
+
+    changeMembersFor(a, MachineDriver.MAX_ELECTION);
+
+    assertTrue(a.isActive());
+    assertEquals(last, a.lastCall("c", PeerRequest.Heartbeat.class));
+  }
+
+  private static void changeMembersFor(MachineDriver a, long millis) {
+    long endNanos = a.nowNanos() + millis * MachineDriver.MILLISECOND;
+    while (a.nowNanos() - endNanos < 0) {
+      long version = a.configurationId().version();
+      a.step(
+          new Input.MembersProposed(
+              List.of(a.members().getFirst(), Member.of("b", "host" + version))));
+      settle(a, 2, "b");
+      assertTrue(a.configurationId().version() > version);
+    }
   }
 }
