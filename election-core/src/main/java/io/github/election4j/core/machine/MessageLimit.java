@@ -4,10 +4,10 @@
  */
 package io.github.election4j.core.machine;
 
+import static io.github.election4j.wire.WireLimits.MAX_MESSAGE_BYTES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.election4j.wire.ConfigurationMember;
-import io.github.election4j.wire.WireLimits;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,13 +19,19 @@ import java.util.Optional;
  * to all voters, but no heartbeat can confirm it. Each leader then loses its lease, and no leader
  * can change the list back.
  */
-public record MessageLimit(String group, int maxBytes) {
+public record MessageLimit(String group, int maxBytes, boolean ofReplicas) {
 
   /** The limit of the protocol itself, which every valid member list fits. */
-  public static final MessageLimit NONE = new MessageLimit("any", WireLimits.MAX_MESSAGE_BYTES);
+  public static final MessageLimit NONE = new MessageLimit("any", MAX_MESSAGE_BYTES, false);
 
-  /** The size of the largest message without its texts and members. */
-  private static final int FIXED_BYTES = 110;
+  /** The size of the largest message without its texts, members and {@link #INCARNATION_BYTES}. */
+  private static final int FIXED_BYTES = 101;
+
+  /**
+   * The size of the hint in the refusal of an earlier incarnation. Replicas never send that hint,
+   * because each of their starts has a new identity.
+   */
+  private static final int INCARNATION_BYTES = 9;
 
   /** The size of a member without its id and address. */
   private static final int MEMBER_BYTES = 17;
@@ -46,7 +52,7 @@ public record MessageLimit(String group, int maxBytes) {
    */
   int bytesFor(List<ConfigurationMember> members) {
     int longestId = 0;
-    int bytes = FIXED_BYTES + group.length();
+    int bytes = FIXED_BYTES + (ofReplicas ? 0 : INCARNATION_BYTES) + group.length();
     for (ConfigurationMember member : members) {
       longestId = Math.max(longestId, member.id().length());
       bytes += MEMBER_BYTES + member.id().length() + member.address().getBytes(UTF_8).length;

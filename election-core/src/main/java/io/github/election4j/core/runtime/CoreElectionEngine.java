@@ -96,7 +96,8 @@ public final class CoreElectionEngine implements ElectionEngine {
       opened.push(transport::close);
       MachineSettings settings = GroupDriver.machineSettings(plan.settings(), options);
       if (transport instanceof EnvelopeTransport limited) {
-        settings = settings.with(new MessageLimit(group, limited.maxMessageBytes()));
+        boolean ofReplicas = options.replicas().isPresent();
+        settings = settings.with(new MessageLimit(group, limited.maxMessageBytes(), ofReplicas));
       }
       Configuration founders = Configurations.bootstrap(plan.founders());
       ElectionMachine machine =

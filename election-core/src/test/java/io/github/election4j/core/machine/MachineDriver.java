@@ -304,7 +304,7 @@ final class MachineDriver {
     return withIdentities(membersOf(words));
   }
 
-  private List<ConfigurationMember> withIdentities(List<Member> named) {
+  List<ConfigurationMember> withIdentities(List<Member> named) {
     return named.stream()
         .map(member -> Configurations.founder(member).withIdentity(identityOf(member.id())))
         .toList();

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Activation;
 import io.github.election4j.Member;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ControlReply;
 import io.github.election4j.wire.ControlRequest;
 import io.github.election4j.wire.MemberRole;
@@ -26,8 +27,11 @@ import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.WireCodec;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Design, section 5 rule 17. */
 @DisplayName("The limit that a transport puts on the member list")
@@ -41,7 +45,7 @@ class MessageLimitTest {
   private static MachineDriver leaderOfThree(int maxBytes) {
     MachineSettings settings =
         MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1)
-            .with(new MessageLimit(MessageLimit.NONE.group(), maxBytes));
+            .with(new MessageLimit(MessageLimit.NONE.group(), maxBytes, false));
     List<Member> members = MachineDriver.membersOf("a", "b", "c");
     return new MachineDriver(
             members, MachineDriver.bootstrapped(members), settings, Optional.empty())
@@ -108,5 +112,43 @@ class MessageLimitTest {
     assertEquals(
         messages.stream().mapToInt(each -> codec.encode(each).length).max().orElseThrow(),
         bytesFor("a", id));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, STALE_TERM, 1180", "true, STALE_INCARNATION, 1189"})
+  @DisplayName("A follower's refusal of a deposed leader's heartbeat has exactly the computed size")
+  void refusalOfDeposedLeader(boolean hasRestarted, Verdict verdict, int bytes) {
+    // A frame of 1,200 bytes carries a message of 1,175, so neither refusal fits.
+    // A replica's id is its address. Only a persistent member restarts with the same identity.
+    List<Member> ten =
+        IntStream.range(10, 20)
+            .mapToObj(n -> "h".repeat(34) + n + ":7400")
+            .map(address -> Member.of(address, address))
+            .toList();
+    MachineDriver follower = MachineDriver.of(ten);
+    String deposed = ten.get(1).id();
+    PeerRequest late =
+        new PeerRequest.Heartbeat(
+            follower.header(deposed, 1), 1, follower.configurationId(), Optional.empty());
+    if (hasRestarted) {
+      follower.restartPeer(deposed);
+    }
+    Configuration newer =
+        follower
+            .configuration()
+            .withMembers(new ConfigurationId(2, 3), follower.withIdentities(ten));
+    follower.request(
+        new PeerRequest.Heartbeat(
+            follower.header(ten.get(2).id(), 2), 1, newer.id(), Optional.of(newer)));
+    follower.heartbeat(ten.get(hasRestarted ? 1 : 2).id(), 3);
+
+    PeerReply refusal = follower.request(late);
+
+    assertEquals(verdict, refusal.header().verdict());
+    assertEquals(bytes, new WireCodec("default").encode(refusal).length);
+    assertEquals(
+        Optional.empty(), new MessageLimit("default", bytes, !hasRestarted).fault(newer.members()));
+    assertTrue(
+        new MessageLimit("default", bytes - 1, !hasRestarted).fault(newer.members()).isPresent());
   }
 }

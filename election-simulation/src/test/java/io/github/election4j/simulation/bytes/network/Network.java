@@ -64,7 +64,7 @@ public final class Network implements SimulatedTcp.Conditions {
   public MessageLimit messageLimit(String group) {
     return usesDatagrams
         ? new MessageLimit(
-            group, new Calls(group, DatagramTransport.MAX_BYTES, 0).maxMessageBytes())
+            group, new Calls(group, DatagramTransport.MAX_BYTES, 0).maxMessageBytes(), false)
         : MessageLimit.NONE;
   }
 
