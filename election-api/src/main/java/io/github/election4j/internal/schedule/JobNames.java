@@ -132,7 +132,10 @@ public final class JobNames {
           known.orElseGet(() -> JobRecord.of(job.name, job.description, since, Optional.empty()));
       Optional<Instant> next =
           job.afterInitialDelay(job.unplannedTick(known, since).or(record::nextTick), now);
-      jobs.put(job.name, record.with(record.plan().covering(record.plan().covered(), next)));
+      // A record may have a shortened expression, but users expect the whole expression.
+      boolean isOwn = record.schedule().equals(job.description);
+      String text = isOwn ? job.schedule.toString() : record.schedule();
+      jobs.put(job.name, record.with(text, record.plan().covering(record.plan().covered(), next)));
     }
     return List.copyOf(jobs.values());
   }

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("JobNames")
 class JobNamesTest {
@@ -175,5 +176,22 @@ class JobNamesTest {
     String message = refusal("job", Schedule.of(after -> after.withMonth(13), ZoneOffset.UTC));
 
     assertTrue(message.contains("its function threw java.time.DateTimeException"), message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 62, 70, 92, 200})
+  @DisplayName(
+      "A job's status has the whole expression of its schedule, whatever its record has room for")
+  void wholeExpression(int length) {
+    String expression = "x".repeat(length) + ", after PT1H";
+    Schedule schedule =
+        Schedule.of(time -> time.plusHours(4), ZoneOffset.UTC, expression)
+            .atLeastOnceWithin(Duration.ofHours(6));
+    names.add("report", schedule, START, run -> false);
+
+    RecordStore store = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
+    assertEquals(
+        "by '" + expression + "' in Z, at least once within PT6H",
+        names.list(store, START, true).getFirst().schedule());
   }
 }
