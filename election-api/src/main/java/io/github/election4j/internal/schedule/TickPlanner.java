@@ -52,7 +52,7 @@ final class TickPlanner {
     JobRecord record =
         known.orElse(JobRecord.of(job.name, job.description, covered, Optional.empty()));
     Instant until = doubtedUntil(now);
-    Optional<Instant> doubted = job.schedule.next(covered).filter(tick -> !tick.isAfter(until));
+    Optional<Instant> doubted = job.ticks.after(covered).filter(tick -> !tick.isAfter(until));
     // A job is treated as new if it has no record and was registered after doubtedUntil().
     if (doubted.isPresent() && (known.isPresent() || !job.added(now).isAfter(until))) {
       covered = later(covered, unlessRepeatable(job, until, now));
@@ -63,7 +63,7 @@ final class TickPlanner {
       }
       record = record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty());
     }
-    if (known.isEmpty() && job.schedule.next(covered).filter(job.added(now)::isAfter).isPresent()) {
+    if (known.isEmpty() && job.ticks.after(covered).filter(job.added(now)::isAfter).isPresent()) {
       report(
           Kind.RUN_WITHOUT_RECORD,
           job.name,
@@ -71,7 +71,7 @@ final class TickPlanner {
           "has no record of its latest tick, and runs it because of atLeastOnceWithin.");
     }
     job.ticks.planAfter(covered, now);
-    Plan plan = record.plan().covering(covered, job.schedule.next(covered));
+    Plan plan = record.plan().covering(covered, job.ticks.after(covered));
     boolean isSameSchedule = hasSameSchedule(job, record.plan());
     boolean isSameText = record.hasTicksOf(job.description);
     boolean isUnchanged = isSameSchedule && isSameText;
@@ -116,8 +116,8 @@ final class TickPlanner {
   }
 
   private static boolean hasSameSchedule(JobState job, Plan recorded) {
-    return job.schedule
-        .next(recorded.covered())
+    return job.ticks
+        .after(recorded.covered())
         .map(RecordCodec::clamp)
         .equals(recorded.next().map(RecordCodec::clamp));
   }
@@ -185,11 +185,8 @@ final class TickPlanner {
           Kind.WRONG_CLOCK,
           job.name,
           plan.covered(),
-          "has a record up to "
-              + plan.covered()
-              + ", which is in the future. It continues from now, and may lose or repeat a tick."
-              + " The job pauses for the ticks that this process has already run. Check the clocks"
-              + " of the members.");
+          "has a record up to %s, which is in the future. It continues from now, and may lose or repeat a tick.%s Check the clocks of the members."
+              .formatted(plan.covered(), job.ticks.describePauses(now.wall())));
       return unlessRepeatable(job, now.wall(), now);
     }
 
@@ -207,7 +204,7 @@ final class TickPlanner {
    */
   private static boolean isFromWrongClock(JobState job, Instant covered, Now now) {
     return covered.isAfter(now.wall().plus(Ticks.MAX_SLEW))
-        && job.schedule.next(now.wall()).filter(covered::isAfter).isPresent();
+        && job.ticks.after(now.wall()).filter(covered::isAfter).isPresent();
   }
 
   /**
@@ -243,7 +240,7 @@ final class TickPlanner {
     // a duration to its argument.
     if (refusal.isEmpty()
         && !isUnchanged
-        && !job.schedule.next(tick.minusNanos(1)).equals(Optional.of(tick))) {
+        && !job.ticks.after(tick.minusNanos(1)).equals(Optional.of(tick))) {
       refusal = Optional.of("the schedule no longer has that tick");
     }
     if (refusal.isEmpty()) {

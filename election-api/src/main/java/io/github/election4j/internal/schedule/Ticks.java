@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Tracks the ticks of one job in one process: which tick comes next, and which ticks must not run
@@ -28,6 +29,8 @@ final class Ticks {
   static final Duration MAX_SLEW = Duration.ofMinutes(1);
 
   private static final int MAX_SPANS = 64;
+
+  private static final String PAUSE = " It pauses from %s until %s, unless this member restarts.";
 
   /**
    * The ticks from {@code first} to {@code last} are done. The tick {@code first} started at {@code
@@ -97,6 +100,14 @@ final class Ticks {
     next = firstAfter(own.isAfter(covered) ? own : covered);
   }
 
+  /** Returns a sentence for the log about each span that the wall clock has yet to pass. */
+  String describePauses(Instant wall) {
+    return done.stream()
+        .filter(span -> span.last().isAfter(wall))
+        .map(span -> PAUSE.formatted(span.contains(wall) ? wall : span.first(), span.last()))
+        .collect(Collectors.joining());
+  }
+
   /** Makes {@code tick} the next tick, even if that tick has already run in this process. */
   void repeat(Instant tick) {
     next = Optional.of(tick);
@@ -154,8 +165,21 @@ final class Ticks {
     return first;
   }
 
-  private Optional<Instant> firstAfter(Instant after) {
-    return schedule.next(after).flatMap(this::unlessDone);
+  /**
+   * Returns the schedule's first tick after {@code time}, even if that tick is done. A {@link
+   * LinkageError} of the schedule's function is wrapped, because it would otherwise count as an
+   * error of the library, and fail the member.
+   */
+  Optional<Instant> after(Instant time) {
+    try {
+      return schedule.next(time);
+    } catch (LinkageError ofFunction) {
+      throw new IllegalStateException(ofFunction);
+    }
+  }
+
+  private Optional<Instant> firstAfter(Instant time) {
+    return after(time).flatMap(this::unlessDone);
   }
 
   private Optional<Instant> unlessDone(Instant tick) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The choice of a job's next tick from its record")
 class TickPlannerTest extends PlayedTimetable {
@@ -434,5 +435,54 @@ class TickPlannerTest extends PlayedTimetable {
 
     assertEquals(kind, kinds.getLast());
     assertEquals(Collections.nCopies(starts, 2_000L), ticks("job"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 2", "6, 2", "7, 1"})
+  @DisplayName("An unfinished run is repeated for all seven days of its atLeastOnceWithin()")
+  void windowOfDays(int daysLater, int starts) {
+    Schedule monthly = Schedule.every(Duration.ofDays(30)).atLeastOnceWithin(Duration.ofDays(7));
+    add("job", monthly, 5_000);
+    lead();
+    passTo(100);
+    crash();
+    time = Duration.ofDays(daysLater).toMillis();
+    add("job", monthly, 5_000);
+    lead();
+    passTo(time + 100);
+
+    assertEquals(Collections.nCopies(starts, 0L), ticks("job"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @DisplayName(
+      "The warning about a corrected clock gives the job's later pause, which a restart ends")
+  void pauseAfterCorrection(boolean restarts) {
+    add("job", every(10_000), 5);
+    lead();
+    passTo(15_000);
+    wallOffset = 80_000;
+    passTo(45_000);
+    wallOffset = 0;
+    passTo(85_000);
+    assertEquals(1, warnings.size(), warnings::toString);
+    assertTrue(
+        warnings
+            .getFirst()
+            .contains("a tick. It pauses from 1970-01-01T00:01:30Z until 1970-01-01T00:02:00Z,"),
+        warnings::toString);
+
+    runs.clear();
+    passTo(105_000);
+    if (restarts) {
+      crash();
+      add("job", every(10_000), 5);
+      lead();
+    }
+    passTo(135_000);
+
+    assertEquals(
+        restarts ? List.of(110_000L, 120_000L, 130_000L) : List.of(130_000L), ticks("job"));
   }
 }
