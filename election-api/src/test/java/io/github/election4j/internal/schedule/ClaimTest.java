@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
+import io.github.election4j.internal.records.JobRecord;
 import io.github.election4j.internal.records.LegacyMembers;
 import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.records.RecordCall;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The claims and calls of a leader whose voter may answer late")
@@ -370,5 +372,25 @@ class ClaimTest extends PlayedTimetable {
 
     assertEquals(List.of(2_300L), starts("job"));
     assertEquals(2_305, released);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SUCCEEDED", "FAILED", "INTERRUPTED"})
+  @DisplayName(
+      "The end of a run is sent at once, so that a crash soon afterwards does not repeat it")
+  void endIsSentAtOnce(JobStatus.Outcome outcome) {
+    add("job", every(10_000), 5_000);
+    leadWith(this::answer);
+    passTo(10_100);
+    isSilent = true;
+    endRuns(outcome, end -> true);
+    passTo(10_101);
+
+    assertEquals(
+        List.of(Optional.of(outcome)),
+        waiting.stream()
+            .flatMap(call -> call.request().records().stream())
+            .map(JobRecord::lastOutcome)
+            .toList());
   }
 }

@@ -17,6 +17,7 @@ import io.github.election4j.JobStatus;
 import io.github.election4j.Member;
 import io.github.election4j.Schedule;
 import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.internal.log.Loggers;
 import io.github.election4j.internal.report.MemberReport;
 import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.spi.RequestHandler;
@@ -45,23 +46,37 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only a test with the tag real-time has running peers, and so depends on a lease. */
 @DisplayName("A member with a custom transport")
+@Isolated("reads the log of the process")
 class CustomTransportTest {
 
   private static final Member SELF = Member.of("a", "here");
   private static final Schedule HOURLY = Schedule.every(Duration.ofHours(1));
 
+  static {
+    // The test runs inside the core's module, which does not require java.logging.
+    CustomTransportTest.class
+        .getModule()
+        .addReads(ModuleLayer.boot().findModule("java.logging").orElseThrow());
+  }
+
   private final Queue<String> lines = new ConcurrentLinkedQueue<>();
+  private final Logger logger = Logger.getLogger(Loggers.CORE);
   private final DirectBytes direct = new DirectBytes();
 
   /** Implements all of {@link Transport}, and so hides the envelopes of the wrapped transport. */
@@ -89,16 +104,30 @@ class CustomTransportTest {
         .volatileVotes()
         .rehearse(false)
         .transport(transport)
-        .wording(this::record)
         .start();
   }
 
-  private String record(String line) {
-    lines.add(line);
-    return line;
+  @BeforeEach
+  void captureLog() {
+    // Makes the log forget the warnings of earlier tests, which it would count as repetitions.
+    MemberLog.flush(Await.TIMEOUT);
+    logger.setLevel(Level.WARNING);
+    logger.setFilter(
+        line -> {
+          lines.add(line.getMessage());
+          return false;
+        });
   }
 
+  @AfterEach
+  void restoreLog() {
+    logger.setLevel(null);
+    logger.setFilter(null);
+  }
+
+  /** The flush also writes a line for any repetitions that the log has only counted. */
   private long linesWith(String text) {
+    assertTrue(MemberLog.flush(Await.TIMEOUT));
     return lines.stream().filter(line -> line.contains(text)).count();
   }
 
@@ -107,13 +136,6 @@ class CustomTransportTest {
         direct.open(new TransportContext("default", Member.of("b", "there"), 1))) {
       return other.call(SELF, request, Await.TIMEOUT);
     }
-  }
-
-  /** The log keeps its order, so all earlier lines are written when this warning is. */
-  private void flushLog() throws IOException, InterruptedException {
-    direct.caller = ByteTransport.Caller.at("the end");
-    ask(new ControlRequest.ResetRequest());
-    Await.until("the refusal is logged", () -> linesWith("the end") > 0);
   }
 
   @Test
@@ -138,7 +160,6 @@ class CustomTransportTest {
 
       election.schedule("one", HOURLY, run -> {});
       election.schedule("two", HOURLY, run -> {});
-      flushLog();
 
       assertEquals(1, linesWith("EnvelopeTransport"), lines::toString);
       assertTrue(election.health().detail().contains("keeps no records"));
@@ -159,12 +180,12 @@ class CustomTransportTest {
     try (Election election = start(direct)) {
       direct.caller = direct.caller.asMember();
       ask(heartbeat);
-      flushLog();
       assertEquals(0, linesWith("unproved"), election::toString);
 
+      direct.caller = ByteTransport.Caller.at("elsewhere");
       ask(heartbeat);
       ask(heartbeat);
-      Await.until("the warning is logged", () -> linesWith("unproved") == 1);
+      assertEquals(1, linesWith("unproved"), lines::toString);
     }
   }
 
@@ -270,7 +291,6 @@ class CustomTransportTest {
         .replicaAddress(address)
         .rehearse(false)
         .transport(direct)
-        .wording(this::record)
         .start();
   }
 
@@ -297,28 +317,30 @@ class CustomTransportTest {
         direct.handlers.remove(leader.status().memberId());
       }
       Election.closeAll(List.of(leader));
-      MemberLog.flush(Await.TIMEOUT);
 
       assertEquals(stopsFirst, linesWith("no request has arrived") > 0, lines::toString);
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
   @Tag("real-time")
   @DisplayName(
-      "The first start of two of three persistent members does not warn of a repeated tick")
-  void firstStart(@TempDir Path folder) throws Exception {
+      "The first start of two of three members warns of a repeated tick only if their votes are"
+          + " volatile, because they may then have restarted")
+  void firstStart(boolean keepVotes, @TempDir Path folder) throws Exception {
     CompletableFuture<JobStatus> duringRun = new CompletableFuture<>();
     List<Election> members = new ArrayList<>();
     try {
       for (String id : List.of("a", "b")) {
-        members.add(
+        ElectionBuilder builder =
             Election.builder(id)
                 .member("a", "a")
                 .member("b", "b")
                 .member("c", "c")
-                .stateDirectory(folder.resolve(id))
-                .transport(direct)
+                .transport(direct);
+        members.add(
+            (keepVotes ? builder.stateDirectory(folder.resolve(id)) : builder.volatileVotes())
                 .start());
         Election member = members.getLast();
         member.schedule(
@@ -328,7 +350,9 @@ class CustomTransportTest {
       }
 
       // A leader that warns of a repetition also records the outcome UNKNOWN.
-      assertEquals(Optional.empty(), duringRun.get().lastOutcome());
+      assertEquals(
+          keepVotes ? Optional.empty() : Optional.of(JobStatus.Outcome.UNKNOWN),
+          duringRun.get().lastOutcome());
     } finally {
       Election.closeAll(members);
     }
