@@ -558,6 +558,8 @@ public final class Timetable {
     private void callSchedule(JobState job, Now now, Runnable call) {
       try {
         call.run();
+      } catch (LinkageError ofLibrary) {
+        throw ofLibrary; // Ticks.after wraps a LinkageError of the schedule's function.
       } catch (Throwable failure) {
         job.isTickWaiting = false;
         Duration delay = job.onScheduleFailed();

@@ -135,6 +135,8 @@ final class BatchWorker {
         nextBatchNanos = wantedNanos;
       } while (awaitWork());
       wantedNanos.ifPresent(this::scheduleWakeUp);
+    } catch (LinkageError permanent) {
+      throw permanent; // WorkHost.guard fails the member.
     } catch (RuntimeException | Error failure) {
       batchNanos = OptionalLong.empty();
       host.wakeAt(host.nanoTime() + RETRY_NANOS, () -> submit(() -> {}));

@@ -110,9 +110,9 @@ final class Outcomes {
   }
 
   /** Reports the end of a run that the timetable has started. */
-  Outcome onScheduledRunEnded(Run run, StartedRun started, Optional<Throwable> thrown) {
+  void onScheduledRunEnded(
+      Run run, StartedRun started, Outcome outcome, Optional<Throwable> thrown) {
     Optional<String> job = Optional.of(started.name());
-    Outcome outcome = run.outcome(thrown, started.mayRepeat());
     // The lack of a thread is logged as a failure, even if the run will be repeated.
     if (outcome != Outcome.INTERRUPTED || run.lacksThread) {
       onFinished(run, job, thrown, true);
@@ -120,7 +120,6 @@ final class Outcomes {
       thrown.filter(Error.class::isInstance).ifPresent(error -> onFailure(run, job, error));
       onCutShort(run, job, thrown, ". " + started.describeRepetition());
     }
-    return outcome;
   }
 
   private void onFinished(

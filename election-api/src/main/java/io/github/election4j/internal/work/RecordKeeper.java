@@ -194,6 +194,8 @@ final class RecordKeeper {
               call.peer(),
               RecordCodec.encode(
                   members.self(), members.identityOf(members.self()), call.request()));
+    } catch (LinkageError permanent) {
+      throw permanent; // WorkHost.guard fails the member.
     } catch (RuntimeException | Error failure) {
       reply = CompletableFuture.failedFuture(failure);
     }

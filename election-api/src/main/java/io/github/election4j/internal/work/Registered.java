@@ -4,6 +4,7 @@
  */
 package io.github.election4j.internal.work;
 
+import io.github.election4j.LeadershipTask;
 import io.github.election4j.Registration;
 import io.github.election4j.internal.work.RunRegistry.Group;
 import java.util.Optional;
@@ -29,12 +30,15 @@ abstract class Registered implements Registration {
 
   /** The work of one run, and the callbacks that are invoked when the run ends. */
   interface Body {
-    /** Runs the application code. Called on the run's thread. */
-    void execute(Run run) throws Exception;
+    /**
+     * Returns the application code for the run's thread. Whatever that code throws counts as a
+     * failure of the application, so the library's own preparations belong into this method.
+     */
+    LeadershipTask prepare(Run run);
 
     /**
-     * Called after {@link #execute} has returned or thrown, or if no thread could be started. The
-     * run is still registered.
+     * Called after the application code has returned or thrown, or if no thread could be started.
+     * The run is still registered.
      */
     void onReturned(Run run, Optional<Throwable> thrown);
 
@@ -61,10 +65,11 @@ abstract class Registered implements Registration {
    * is closed. If the run's thread cannot be started, the run is reported as failed. The previous
    * run must have ended.
    */
-  final boolean launch(Group group, Body body) {
+  final boolean launch(WorkHost host, Group group, Body body) {
     Run run = group.newRun(this::isCancelled);
-    TaskLauncher.OwnThread thread =
-        run.attach(threads.prepare(() -> executeAndReport(run, body), run, () -> end(run, body)));
+    LeadershipTask work = body.prepare(run);
+    Runnable execute = host.guard(() -> executeAndReport(work, run, body));
+    TaskLauncher.OwnThread thread = run.attach(threads.prepare(execute, run, () -> end(run, body)));
     job.ifPresent(run::enterJob);
     latest = Optional.of(run);
     // Check isCancelled() after writing latest, so that either close() sees this run, or this
@@ -84,10 +89,10 @@ abstract class Registered implements Registration {
     return true;
   }
 
-  private static void executeAndReport(Run run, Body body) {
+  private static void executeAndReport(LeadershipTask work, Run run, Body body) {
     Optional<Throwable> thrown = Optional.empty();
     try {
-      body.execute(run);
+      work.run(run);
     } catch (Throwable failure) {
       thrown = Optional.of(failure);
     }

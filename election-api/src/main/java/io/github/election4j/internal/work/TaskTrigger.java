@@ -154,7 +154,7 @@ final class TaskTrigger {
         failed.remove(this);
         failure = Optional.empty();
         launchedNanos = host.nanoTime();
-        started = launch(registry.groupOf(leadership, false), this);
+        started = launch(host, registry.groupOf(leadership, false), this);
         busy = started;
         if (started && recoveryNanos > 0) {
           recovering.add(this);
@@ -174,8 +174,8 @@ final class TaskTrigger {
     }
 
     @Override
-    public void execute(Run run) throws Exception {
-      work.run(run);
+    public LeadershipTask prepare(Run run) {
+      return work;
     }
 
     @Override

@@ -7,6 +7,7 @@ package io.github.election4j.internal.work;
 import io.github.election4j.JobStatus;
 import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.Leadership;
+import io.github.election4j.LeadershipTask;
 import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledJob;
@@ -285,7 +286,7 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
 
     boolean tryStart(StartedRun run) {
       worker.expectTask();
-      return launch(held.orElseThrow(), new RunByTimetable(run, work));
+      return launch(host, held.orElseThrow(), new RunByTimetable(run, work));
     }
 
     @Override
@@ -309,16 +310,21 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     }
 
     @Override
-    public void execute(Run run) throws Exception {
+    public LeadershipTask prepare(Run run) {
       started.attach(run::stack);
-      if (!run.isCutShort()) {
-        work.run(new JobRun(run, started));
-      }
+      JobRun argument = new JobRun(run, started);
+      return leadership -> {
+        if (!run.isCutShort()) {
+          work.run(argument);
+        }
+      };
     }
 
     @Override
     public void onReturned(Run run, Optional<Throwable> thrown) {
-      outcome = outcomes.onScheduledRunEnded(run, started, thrown);
+      // Set first, so that an error in the report cannot turn an interrupted run into a failed run.
+      outcome = run.outcome(thrown, started.mayRepeat());
+      outcomes.onScheduledRunEnded(run, started, outcome, thrown);
     }
 
     @Override

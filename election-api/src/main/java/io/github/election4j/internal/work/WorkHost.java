@@ -90,6 +90,15 @@ public interface WorkHost {
   }
 
   /**
+   * Wraps code of the library, so that a {@link LinkageError} in it fails the member. Such an error
+   * is permanent, so the member would otherwise keep leading without running its jobs. The host
+   * itself wraps the tasks that it executes.
+   */
+  default Runnable guard(Runnable task) {
+    return task;
+  }
+
+  /**
    * Writes a line to the log. Repeated lines with the same {@code topic} may be counted instead of
    * written.
    */

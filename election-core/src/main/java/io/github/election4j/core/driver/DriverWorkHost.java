@@ -85,12 +85,12 @@ final class DriverWorkHost implements WorkHost {
 
   @Override
   public void execute(Runnable task) {
-    context.executor().executeAsync(task);
+    context.executor().executeAsync(guard(task));
   }
 
   @Override
   public Registration executeAfter(long delayNanos, Runnable task) {
-    return context.executeAfter(delayNanos, task);
+    return context.executeAfter(delayNanos, guard(task));
   }
 
   @Override
@@ -111,7 +111,19 @@ final class DriverWorkHost implements WorkHost {
 
   @Override
   public void executeBlocking(String purpose, Runnable task) {
-    context.scheduler().submitBlocking("election-" + purpose, loader, context.log(), task);
+    context.scheduler().submitBlocking("election-" + purpose, loader, context.log(), guard(task));
+  }
+
+  @Override
+  public Runnable guard(Runnable task) {
+    return () -> {
+      try {
+        task.run();
+      } catch (LinkageError error) {
+        String reason = "the library cannot load its code (" + error + "). Restart the process";
+        context.executor().executeAsync(() -> context.submit(new Input.Failed(reason)));
+      }
+    };
   }
 
   @Override

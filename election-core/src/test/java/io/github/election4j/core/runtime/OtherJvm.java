@@ -14,7 +14,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 
@@ -32,19 +31,22 @@ final class OtherJvm {
     words.add("-XX:VMOptionsFile=" + QUICK);
     words.addAll(options);
     words.add("-cp");
-    words.add(
-        Stream.of(
-                main,
-                ElectionMachine.class,
-                Election.class,
-                InMemoryNetwork.class,
-                Await.class,
-                DisplayName.class)
-            .map(OtherJvm::place)
-            .collect(Collectors.joining(File.pathSeparator)));
+    words.add(String.join(File.pathSeparator, classPath(main)));
     words.add(main.getName());
     words.addAll(List.of(arguments));
     return new ProcessBuilder(words).redirectErrorStream(true).start();
+  }
+
+  static List<String> classPath(Class<?> main) {
+    return Stream.of(
+            main,
+            ElectionMachine.class,
+            Election.class,
+            InMemoryNetwork.class,
+            Await.class,
+            DisplayName.class)
+        .map(OtherJvm::place)
+        .toList();
   }
 
   private static String place(Class<?> type) {

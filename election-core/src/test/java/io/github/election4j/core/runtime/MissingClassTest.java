@@ -1,0 +1,131 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Election;
+import io.github.election4j.Role;
+import io.github.election4j.Schedule;
+import io.github.election4j.testkit.Await;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A process loses classes if a deployment overwrites its jar. */
+@DisplayName("A leader that cannot load a class")
+class MissingClassTest {
+
+  @ParameterizedTest
+  @Tag("thorough")
+  @Execution(ExecutionMode.SAME_THREAD) // Each case loads the whole library again.
+  @ValueSource(
+      strings = {
+        "schedule.TickPlanner",
+        "schedule.Ticks$Due",
+        "work.JobRun",
+        "work.Outcomes$Failure"
+      })
+  @DisplayName("A class of the library fails the member")
+  void ofLibrary(String missing) throws Exception {
+    List<URL> path = new ArrayList<>();
+    for (String place : OtherJvm.classPath(FailingMember.class)) {
+      path.add(Path.of(place).toUri().toURL());
+    }
+    try (URLClassLoader loader =
+        new URLClassLoader(path.toArray(URL[]::new), /* parent= */ null) {
+          @Override
+          protected Class<?> findClass(String name) throws ClassNotFoundException {
+            if (name.endsWith(missing)) {
+              throw new ClassNotFoundException(name);
+            }
+            return super.findClass(name);
+          }
+        }) {
+      var constructor = loader.loadClass(FailingMember.class.getName()).getDeclaredConstructor();
+      constructor.setAccessible(true);
+      FutureTask<?> failure = new FutureTask<>((Callable<?>) constructor.newInstance());
+      Thread thread = Thread.ofPlatform().daemon().unstarted(failure);
+      thread.setContextClassLoader(loader);
+      thread.start();
+
+      String reason = failure.get().toString();
+      assertTrue(reason.contains(missing.replace('.', '/')), reason);
+    }
+  }
+
+  /** Runs a job that throws, and returns why the member has failed. */
+  static final class FailingMember implements Callable<String> {
+    @Override
+    public String call() {
+      try (Election election = start()) {
+        election.schedule(
+            "job",
+            Schedule.every(Duration.ofMillis(10)),
+            run -> {
+              throw new IOException("on purpose");
+            });
+        Await.until("the member fails", () -> election.status().role() == Role.FAILED);
+        return election.status().failure().orElseThrow();
+      }
+    }
+
+    static Election start() {
+      return ShutdownHookTest.ShutdownProcess.member()
+          .handOverOnShutdown(false)
+          .rehearse(false)
+          .start();
+    }
+  }
+
+  @Test
+  @DisplayName("A class of a job or of a schedule fails only that job")
+  void ofApplication() throws InterruptedException {
+    Thread registering = Thread.currentThread();
+    Schedule broken =
+        Schedule.of(
+            after -> {
+              if (!Thread.currentThread().equals(registering)) {
+                throw new NoClassDefFoundError("com/example/Cron");
+              }
+              return after.plusSeconds(1);
+            },
+            ZoneOffset.UTC);
+    try (Election election = FailingMember.start()) {
+      election.schedule("cron", broken, run -> {});
+      election.schedule(
+          "export",
+          Schedule.fixedDelay(Duration.ofDays(1)),
+          run -> {
+            throw new NoClassDefFoundError("com/example/Export");
+          });
+      Await.until(
+          "both have failed",
+          () -> election.health().detail().matches(".*'export' has failed.*'cron' has failed.*"),
+          election::health);
+
+      CountDownLatch runs = new CountDownLatch(3);
+      election.schedule("healthy", Schedule.every(Duration.ofMillis(10)), run -> runs.countDown());
+      assertTrue(runs.await(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(election.isLeader());
+    }
+  }
+}
