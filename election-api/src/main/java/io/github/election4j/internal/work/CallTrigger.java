@@ -53,7 +53,18 @@ public final class CallTrigger {
   }
 
   private boolean call(Optional<String> job, LeadershipTask work) throws Exception {
-    Optional<Call> begun = begin(job, launcher::borrow);
+    Optional<Call> begun;
+    try {
+      begun = begin(job, launcher::borrow);
+    } catch (LinkageError permanent) {
+      // The call may have acquired the job's name, which would block the job's ticks for good.
+      // In a task of the host, the error fails the member: see WorkHost.guard.
+      host.execute(
+          () -> {
+            throw permanent;
+          });
+      throw permanent;
+    }
     if (begun.isEmpty()) {
       return false;
     }

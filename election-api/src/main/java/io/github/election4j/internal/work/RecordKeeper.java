@@ -189,11 +189,9 @@ final class RecordKeeper {
   private void send(Members members, RecordCall call) {
     CompletableFuture<Envelope> reply;
     try {
-      reply =
-          host.exchange(
-              call.peer(),
-              RecordCodec.encode(
-                  members.self(), members.identityOf(members.self()), call.request()));
+      long identity = members.identityOf(members.self());
+      Envelope request = RecordCodec.encode(members.self(), identity, call.request());
+      reply = host.exchange(call.peer(), request);
     } catch (LinkageError permanent) {
       throw permanent; // WorkHost.guard fails the member.
     } catch (RuntimeException | Error failure) {

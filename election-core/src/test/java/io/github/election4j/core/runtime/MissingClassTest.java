@@ -42,6 +42,7 @@ class MissingClassTest {
         "schedule.TickPlanner",
         "schedule.Ticks$Due",
         "work.JobRun",
+        "work.TimetableTrigger$RunByHand",
         "work.Outcomes$Failure"
       })
   @DisplayName("A class of the library fails the member")
@@ -72,17 +73,24 @@ class MissingClassTest {
     }
   }
 
-  /** Runs a job that throws, and returns why the member has failed. */
+  /** Runs a job that throws and a job by hand, and returns why the member has failed. */
   static final class FailingMember implements Callable<String> {
     @Override
     public String call() {
       try (Election election = start()) {
+        election.schedule("rare", Schedule.every(Duration.ofDays(36_500)), run -> {});
+
         election.schedule(
             "job",
             Schedule.every(Duration.ofMillis(10)),
             run -> {
               throw new IOException("on purpose");
             });
+        election.eligible(true);
+        Await.until(
+            "it has led", () -> election.isLeader() || election.status().role() == Role.FAILED);
+        // The future discards the error that the call may throw.
+        new FutureTask<>(() -> election.runJobIfLeader("rare", job -> {})).run();
         Await.until("the member fails", () -> election.status().role() == Role.FAILED);
         return election.status().failure().orElseThrow();
       }
@@ -92,6 +100,7 @@ class MissingClassTest {
       return ShutdownHookTest.ShutdownProcess.member()
           .handOverOnShutdown(false)
           .rehearse(false)
+          .eligible(false)
           .start();
     }
   }
@@ -110,6 +119,7 @@ class MissingClassTest {
             },
             ZoneOffset.UTC);
     try (Election election = FailingMember.start()) {
+      election.eligible(true);
       election.schedule("cron", broken, run -> {});
       election.schedule(
           "export",
