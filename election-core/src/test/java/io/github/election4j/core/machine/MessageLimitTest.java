@@ -32,6 +32,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Design, section 5 rule 17. */
 @DisplayName("The limit that a transport puts on the member list")
@@ -87,15 +88,18 @@ class MessageLimitTest {
     assertFalse(refuses(leaderOfThree(bytesFor("a")), "a", "b"));
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   @DisplayName("The computed size is that of the largest encoded message with the member list")
-  void largestMessage() {
+  void largestMessage(boolean ofReplicas) {
+    Verdict verdict = ofReplicas ? Verdict.STALE_TERM : Verdict.STALE_INCARNATION;
+    Optional<Long> incarnation = ofReplicas ? Optional.empty() : Optional.of(1L);
     String id = "x".repeat(100);
     Configuration list = Configurations.bootstrap(MachineDriver.membersOf("a", id));
     RequestHeader header = new RequestHeader(new Sender(id, 1, 1), 1, 1);
     PeerRequest.Release release = new PeerRequest.Release(id, 1);
-    Hints hints = new Hints(Optional.of(new LeaderHint(1, id)), Optional.of(list), Optional.of(1L));
-    ReplyHeader refusal = new ReplyHeader(header.sender(), 1, 1, Verdict.STALE_INCARNATION, hints);
+    Hints hints = new Hints(Optional.of(new LeaderHint(1, id)), Optional.of(list), incarnation);
+    ReplyHeader refusal = new ReplyHeader(header.sender(), 1, 1, verdict, hints);
     List<Message> messages =
         List.of(
             new PeerReply.HeartbeatReply(refusal, list.id()),
@@ -111,7 +115,7 @@ class MessageLimitTest {
 
     assertEquals(
         messages.stream().mapToInt(each -> codec.encode(each).length).max().orElseThrow(),
-        bytesFor("a", id));
+        new MessageLimit(MessageLimit.NONE.group(), 0, ofReplicas).bytesFor(list.members()));
   }
 
   @ParameterizedTest
