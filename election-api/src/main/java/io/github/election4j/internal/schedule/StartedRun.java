@@ -90,7 +90,7 @@ public final class StartedRun {
       return NEXT_RUN_FOLLOWS;
     }
     return mayRepeat()
-        ? "The next leader repeats the run, if that is still within the time of atLeastOnceWithin"
+        ? "The run is repeated, if that is still within the time of atLeastOnceWithin"
         : NOT_REPEATED;
   }
 

@@ -262,7 +262,7 @@ final class TickPlanner {
       return Optional.of(
           MAX_CRASHES
               + " leaders have ended without a report while they ran it. Check whether the job"
-              + " crashes its process");
+              + " crashes its process, or makes it pause");
     } else if (!tick.isAfter(now.wall().minus(window))) {
       return Optional.of("the tick is older than the time of atLeastOnceWithin");
     } else if (tick.isAfter(plan.covered())) {

@@ -147,7 +147,7 @@ final class TimerPolicy implements ElectionTimer.Listener {
 
   @Override
   public void onLate(long lateNanos) {
-    context.listener().onTimerLate(lateNanos);
+    context.listener().onPause(lateNanos, /* lostLease= */ false);
   }
 
   /**

@@ -33,8 +33,6 @@ final class LatencyWarnings {
 
   private static final double REPEAT_FACTOR = 1.5;
   private static final String TIMER = "";
-  private static final String PAUSE_CAUSES =
-      "for a busy or paused machine, a CPU limit or long garbage collections";
 
   /** The next delay may be longer: the advice tolerates twice the worst so far. */
   private static final int MARGIN = 2;
@@ -78,20 +76,16 @@ final class LatencyWarnings {
     toleratedNanos = settings.toleratedNanos(longest);
   }
 
-  void onTimerLate(long nanos) {
-    if (isRepeatedExcess(TIMER, nanos) && isWorse(Figure.TIMER, nanos)) {
-      warn("late timer", "A timer woke up " + millis(nanos) + " ms late", PAUSE_CAUSES, nanos);
-    }
-  }
-
   /**
-   * Warns of the first such pause, because a job that causes pauses moves to the next leader, and
-   * no member may see a second pause.
+   * A pause that has ended a lease counts the first time, because a job that causes pauses moves to
+   * the next leader, and no member may see a second pause.
    */
-  void onLeaseLostInPause(long nanos) {
-    if (nanos > toleratedNanos && isWorse(Figure.TIMER, nanos)) {
-      String what = "This process paused for about " + millis(nanos) + " ms, and lost its lease";
-      warn("late timer", what, PAUSE_CAUSES, nanos);
+  void onPause(long nanos, boolean lostLease) {
+    boolean counts = lostLease ? nanos > toleratedNanos : isRepeatedExcess(TIMER, nanos);
+    if (counts && isWorse(Figure.TIMER, nanos)) {
+      String what = lostLease ? "This leader paused for about %d ms" : "A timer woke up %d ms late";
+      String causes = "for a busy or paused machine, a CPU limit or long garbage collections";
+      warn("late timer", what.formatted(millis(nanos)), causes, nanos);
     }
   }
 

@@ -449,13 +449,8 @@ public final class Monitor implements GroupListener {
   }
 
   @Override
-  public void onTimerLate(long lateNanos) {
-    latency.onTimerLate(lateNanos);
-  }
-
-  @Override
-  public void onLeaseLostInPause(long pauseNanos) {
-    latency.onLeaseLostInPause(pauseNanos);
+  public void onPause(long nanos, boolean lostLease) {
+    latency.onPause(nanos, lostLease);
   }
 
   @Override

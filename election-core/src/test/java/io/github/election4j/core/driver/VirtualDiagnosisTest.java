@@ -230,7 +230,7 @@ class VirtualDiagnosisTest {
 
     assertOneWarning("--stretch-up-to");
     assertTrue(
-        leader.warnings.getFirst().matches("This process paused for about (29|30)\\d\\d ms.*"),
+        leader.warnings.getFirst().matches("This leader paused for about (29|30)\\d\\d ms.*"),
         leader.warnings::toString);
   }
 }

@@ -253,7 +253,7 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
   public void onWriteEnded(boolean durable, long tookNanos) {}
 
   @Override
-  public void onTimerLate(long lateNanos) {}
+  public void onPause(long nanos, boolean lostLease) {}
 
   @Override
   public void onTick() {}

@@ -54,10 +54,11 @@ public interface GroupListener {
   /** Called, on any thread, when the write for the latest {@link Effect.Persist} has ended. */
   void onWriteEnded(boolean durable, long tookNanos);
 
-  void onTimerLate(long lateNanos);
-
-  /** Called when the lease has expired in a pause of this process. The length is an estimate. */
-  default void onLeaseLostInPause(long pauseNanos) {}
+  /**
+   * Called when this process has run late. If it {@code lostLease} meanwhile, {@code nanos}
+   * estimates the whole pause. Otherwise {@code nanos} is the lateness of a timer.
+   */
+  void onPause(long nanos, boolean lostLease);
 
   /**
    * Called when the reasons for which the member may not lead have changed. {@code reasons} is

@@ -59,6 +59,9 @@ public final class Stretcher {
    */
   private static final int BUSY_FACTOR = 5;
 
+  /** A busy machine can delay a timer for this long, which does not count as a pause. */
+  private static final long MAX_JITTER_NANOS = 50_000_000;
+
   private final DelayTracker delays;
   private final ElectionMachine machine;
   private final MachineSettings settings;
@@ -190,8 +193,10 @@ public final class Stretcher {
     // therefore reveals a pause of this process. The leader's timer may sleep until the lease ends,
     // so lateNanos is only the part of the pause that the lease did not tolerate.
     long lateNanos = nowNanos - view.current().lease().untilNanos();
-    if (view.current().lease().held() && lateNanos > settings.timing().heartbeatNanos()) {
-      listener.onLeaseLostInPause(settings.toleratedNanos(inForce.promiseNanos()) + lateNanos);
+    // ElectionTimer.alignToBeat delays a timer by up to a tenth of the interval.
+    long usualNanos = configured.heartbeatInterval().toNanos() / 10 + MAX_JITTER_NANOS;
+    if (view.current().lease().held() && lateNanos > usualNanos) {
+      listener.onPause(settings.toleratedNanos(inForce.promiseNanos()) + lateNanos, true);
     }
   }
 
