@@ -4,8 +4,6 @@
  */
 package io.github.election4j.spring;
 
-import static org.springframework.beans.factory.BeanFactoryUtils.transformedBeanName;
-
 import io.github.election4j.Election;
 import io.github.election4j.internal.adapter.HostedMember;
 import java.util.Optional;
@@ -73,8 +71,7 @@ final class ElectionLifecycle
     if (event instanceof ApplicationReadyEvent ready
         && ready.getApplicationContext().equals(context)) {
       locked(this::onReady);
-    } else if (event instanceof ContextClosedEvent closed
-        && closed.getApplicationContext().equals(context)) {
+    } else if (isOwnClose(event)) {
       locked(this::onClosing);
     } else if (event instanceof ContextRefreshedEvent refreshed
         && refreshed.getApplicationContext().equals(context)) {
@@ -83,17 +80,23 @@ final class ElectionLifecycle
   }
 
   /**
-   * The phase alone does not put this bean first at a stop, because gRPC servers and the listeners
-   * of brokers have the highest phase too. Within a phase, Spring stops a bean after its
-   * dependents.
+   * The phase does not put this bean first at a shutdown, because gRPC servers and the listeners of
+   * brokers have the highest phase too. So the member closes in the last listener of the {@link
+   * ContextClosedEvent}, before any phase stops. This bean must not depend on the servers instead,
+   * because Spring removes a bean's dependents with that bean.
    */
   private void onServersStarted(HostedMember member) {
-    for (String name : context.getBeanNamesForType(SmartLifecycle.class, false, false)) {
-      if (!name.equals(BEAN_NAME)) {
-        context.getBeanFactory().registerDependentBean(transformedBeanName(name), BEAN_NAME);
-      }
-    }
+    context.addApplicationListener(
+        event -> {
+          if (isOwnClose(event)) {
+            election.close();
+          }
+        });
     member.setReachable(true);
+  }
+
+  private boolean isOwnClose(ApplicationEvent event) {
+    return event instanceof ContextClosedEvent && event.getSource().equals(context);
   }
 
   private void onReady() {

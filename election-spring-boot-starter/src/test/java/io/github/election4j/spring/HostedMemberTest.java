@@ -5,6 +5,7 @@
 package io.github.election4j.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,9 +27,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
 /** The example for Spring MVC tests the same order in Tomcat. */
 @DisplayName("A member whose transport depends on a server of the Spring context")
@@ -82,13 +85,18 @@ class HostedMemberTest {
   @Test
   @DisplayName(
       "The contact wait does not end before the server has started, and the member closes before"
-          + " the server stops")
+          + " the server stops, even after another bean was removed")
   void order(@TempDir Path folder) {
 
     Server server;
     try (ConfigurableApplicationContext application =
-        new JobApplication(Server.class).run(soleFounder(folder))) {
+        new JobApplication(Server.class)
+            .with(context -> context.registerBean("flow", ThreadPoolTaskExecutor.class))
+            .run(soleFounder(folder))) {
       server = application.getBean(Server.class);
+      ElectionLifecycle lifecycle = application.getBean(ElectionLifecycle.class);
+      ((BeanDefinitionRegistry) application).removeBeanDefinition("flow");
+      assertSame(lifecycle, application.getBean(ElectionLifecycle.class));
       Await.until("the member leads", application.getBean(Election.class)::isLeader);
     }
 
