@@ -45,6 +45,11 @@ public interface ByteTransport extends TransportProvider {
    * Election} is closed. The method must also work without {@link #serve}, because the {@code
    * election} command sends requests but does not serve any.
    *
+   * <p>While calls to an address keep coming, the transport must try to connect at least every half
+   * second, however long the address has been down. Otherwise a returning member stays unready, and
+   * a member that has lost its disk can form a second cluster. With gRPC, call {@code
+   * channel.resetConnectBackoff()} first if the channel's state is {@code TRANSIENT_FAILURE}.
+   *
    * @param address the receiver's address, as in the list of members. Resolve the address in each
    *     call, because a host name can move to another machine
    * @param request the bytes for the receiver's {@link Handler}

@@ -10,19 +10,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -39,6 +44,12 @@ class MvcTransportTest {
   private final List<Integer> ports = List.of(FreePorts.next(), FreePorts.next(), FreePorts.next());
   private final Map<Integer, Process> running = new HashMap<>();
 
+  /**
+   * The test's class path has Tomcat and Jetty, so a process omits the jars that match this
+   * pattern.
+   */
+  private String omittedJars = ".*jetty.*";
+
   @TempDir private Path folder;
 
   @AfterEach
@@ -54,8 +65,8 @@ class MvcTransportTest {
           + " to one, and a run finishes although all replicas stop")
   void lifeOfDeployment() throws Exception {
     startMissing();
-    assertEquals(403, statusOfPost(MvcTransport.ROUTE));
-    assertEquals(401, statusOfPost("/elections/2026"));
+    assertEquals(403, statusOfPost(ports.getFirst(), MvcTransport.ROUTE));
+    assertEquals(401, statusOfPost(ports.getFirst(), "/elections/2026"));
 
     running.remove(awaitLeader()).destroyForcibly().waitFor();
     awaitLeader();
@@ -79,6 +90,65 @@ class MvcTransportTest {
     assertFalse(log().contains("no request has arrived"), this::log);
   }
 
+  @Test
+  @DisplayName(
+      "A leader with one processor answers requests while its job computes, and survives a"
+          + " scale-down")
+  void computingJob() throws Exception {
+    startMissing();
+    int leader = awaitLeader();
+    Files.createFile(folder.resolve("compute"));
+    Await.until("a run has begun", () -> log().contains("> computes"), this::log);
+
+    assertEquals(403, statusOfPost(leader, MvcTransport.ROUTE));
+    for (int port : ports) {
+      if (port != leader) {
+        stop(List.of(port));
+      }
+    }
+    awaitStates(List.of("leads 1"));
+
+    Files.delete(folder.resolve("compute"));
+    Await.until("the run has finished", () -> log().contains("> computed, valid true"), this::log);
+  }
+
+  @Test
+  @DisplayName("On Jetty, the route answers while more than 200 requests of the service wait")
+  void busyJetty() throws Exception {
+    omittedJars = "(tomcat-embed-(core|websocket)|spring-boot-tomcat).*";
+    int port = ports.getFirst();
+    running.put(port, start(port));
+    stateOf(port);
+    assertTrue(log().contains("Jetty started"), this::log);
+
+    List<Socket> waiting = new ArrayList<>();
+    try {
+      while (waiting.size() < 210) {
+        waiting.add(new Socket("127.0.0.1", port));
+        waiting
+            .getLast()
+            .getOutputStream()
+            .write(
+                ("GET /shop" + WebService.SLOW + " HTTP/1.0\r\n\r\n")
+                    .getBytes(StandardCharsets.US_ASCII));
+        Await.until(
+            "request " + waiting.size() + " waits",
+            () -> log().contains("> waiting: " + waiting.size()));
+      }
+      assertEquals(403, statusOfPost(port, MvcTransport.ROUTE));
+    } finally {
+      for (Socket socket : waiting) {
+        socket.close();
+      }
+    }
+  }
+
+  private String classPath() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .filter(entry -> !new File(entry).getName().matches(omittedJars))
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
   private void startMissing() throws IOException {
     for (int port : ports) {
       if (!running.containsKey(port)) {
@@ -99,11 +169,12 @@ class MvcTransportTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
+            "-XX:ActiveProcessorCount=1",
             "-Dhttp.proxyHost=127.0.0.1",
             "-Dhttp.proxyPort=" + FreePorts.next(),
             "-Dhttp.nonProxyHosts=",
             "-cp",
-            System.getProperty("java.class.path"),
+            classPath(),
             WebService.class.getName(),
             "--server.address=127.0.0.1",
             "--server.port=" + port,
@@ -163,12 +234,15 @@ class MvcTransportTest {
         .orElseThrow(() -> new AssertionError(log()));
   }
 
-  private int statusOfPost(String path) throws IOException, InterruptedException {
-    URI url = URI.create("http://127.0.0.1:" + ports.getFirst() + "/shop" + path);
+  private int statusOfPost(int port, String path) throws IOException, InterruptedException {
+    URI url = URI.create("http://127.0.0.1:" + port + "/shop" + path);
     try (HttpClient client = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
       return client
           .send(
-              HttpRequest.newBuilder(url).POST(BodyPublishers.noBody()).build(),
+              HttpRequest.newBuilder(url)
+                  .timeout(Await.TIMEOUT)
+                  .POST(BodyPublishers.noBody())
+                  .build(),
               BodyHandlers.discarding())
           .statusCode();
     }

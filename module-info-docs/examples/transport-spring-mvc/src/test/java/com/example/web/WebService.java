@@ -10,18 +10,30 @@ import io.github.election4j.Member;
 import io.github.election4j.ScheduledRun;
 import io.github.election4j.spring.LeaderScheduled;
 import io.github.election4j.testkit.Await;
+import java.io.File;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
 
 /**
- * A service with the transport and one job. If the file {@code hold} exists in the working
+ * A service with the transport and two jobs. If the file {@code hold} exists in the working
  * directory, a run lasts until long after the hand-over has begun.
  */
 @SpringBootApplication
+@RestController
 public class WebService {
+
+  /** A route that never answers. The example permits this path without a login. */
+  static final String SLOW = "/actuator/health/slow";
+
+  private final AtomicInteger waiting = new AtomicInteger();
 
   public static void main(String[] arguments) throws IOException {
     Election election = SpringApplication.run(WebService.class, arguments).getBean(Election.class);
@@ -47,5 +59,24 @@ public class WebService {
       Await.until("two leases have passed", () -> System.nanoTime() - start > 8e9);
       System.out.println("> ended, valid " + run.isValid());
     }
+  }
+
+  /** Computes, without ever blocking, for as long as the file {@code compute} exists. */
+  @LeaderScheduled(fixedDelay = 100)
+  void compute(ScheduledRun run) {
+    File flag = new File("compute");
+    if (flag.exists()) {
+      System.out.println("> computes");
+      while (flag.exists() && run.isValid()) {
+        BigInteger.ONE.shiftLeft(2_048).nextProbablePrime();
+      }
+      System.out.println("> computed, valid " + run.isValid());
+    }
+  }
+
+  @GetMapping(SLOW)
+  void slow() throws InterruptedException {
+    System.out.println("> waiting: " + waiting.incrementAndGet());
+    new CountDownLatch(1).await();
   }
 }
