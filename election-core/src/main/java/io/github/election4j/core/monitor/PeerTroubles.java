@@ -18,12 +18,14 @@ import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.PortUnreachableException;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Diagnoses the trouble with a peer from the latest messages to and from it. */
 public final class PeerTroubles {
@@ -59,8 +61,7 @@ public final class PeerTroubles {
 
   /** Why a call has failed, in a few words for a message. */
   public static String describe(IOException failure) {
-    Trouble trouble = trouble(failure);
-    return trouble.kind() == Kind.REFUSED ? Silence.NOTHING_LISTENS : trouble.detail();
+    return trouble(failure).detail();
   }
 
   /** The same trouble between replicas, where no operator attaches disks or adds members. */
@@ -113,18 +114,18 @@ public final class PeerTroubles {
     return Optional.of(new Trouble(kind, detail));
   }
 
-  /** A transport names the kind of failure by the type of the exception, or of its cause. */
+  /**
+   * A transport names the kind of failure by the type of an exception. The deepest known cause
+   * decides, because {@code HttpClient} wraps every failure to connect in a {@code
+   * ConnectException}.
+   */
   private static Trouble trouble(IOException failure) {
-    String detail = reason(failure);
-    Throwable cause = failure;
-    for (int depth = 0; cause != null && depth < MAX_CAUSE_DEPTH; depth++) {
-      Optional<Kind> kind = kind(cause);
-      if (kind.isPresent()) {
-        return new Trouble(kind.get(), detail(kind.get(), detail));
-      }
-      cause = cause.getCause();
-    }
-    return new Trouble(Kind.OTHER, detail);
+    return Stream.<Throwable>iterate(failure, cause -> cause != null, Throwable::getCause)
+        .limit(MAX_CAUSE_DEPTH)
+        .flatMap(cause -> kind(cause).stream())
+        .reduce((outer, inner) -> inner)
+        .map(kind -> new Trouble(kind, detail(kind, reason(failure))))
+        .orElseGet(() -> new Trouble(Kind.OTHER, reason(failure)));
   }
 
   /** Follows a colon in messages, so it begins in lower case unless it begins with a name. */
@@ -140,9 +141,6 @@ public final class PeerTroubles {
       case ForeignPeerException foreign ->
           Optional.of(foreign.isOfOtherGroup() ? Kind.OTHER_GROUP : Kind.OTHER_MEMBER);
       case ConnectException late when isTimeout(late) -> Optional.of(Kind.TIMED_OUT);
-      // HttpClient wraps every failure to connect in a ConnectException.
-      case ConnectException wrapper when wrapper.getCause() instanceof UnresolvedAddressException ->
-          Optional.empty();
       case ConnectException refused -> Optional.of(Kind.REFUSED);
       case PortUnreachableException refused -> Optional.of(Kind.REFUSED);
       case InterruptedIOException late -> Optional.of(Kind.TIMED_OUT);
@@ -150,6 +148,8 @@ public final class PeerTroubles {
       case NoRouteToHostException unreachable -> Optional.of(Kind.NO_ROUTE);
       case UnknownHostException unknown -> Optional.of(Kind.UNKNOWN_NAME);
       case UnresolvedAddressException unknown -> Optional.of(Kind.UNKNOWN_NAME);
+      // Such as "Network is unreachable", which has no type of its own.
+      case SocketException other -> Optional.of(Kind.OTHER);
       default -> Optional.empty();
     };
   }
@@ -163,10 +163,15 @@ public final class PeerTroubles {
         .contains("timed out");
   }
 
-  /** For an unknown host, the message of the JDK is its name alone. */
+  /**
+   * Gives all transports the same words. For an unknown host, the JDK's message is only the name.
+   */
   private static String detail(Kind kind, String message) {
-    return kind == Kind.UNKNOWN_NAME && !message.contains("unknown host")
-        ? "unknown host " + message
-        : message;
+    return switch (kind) {
+      case REFUSED -> Silence.NOTHING_LISTENS;
+      case NO_ROUTE -> "no route to host";
+      case UNKNOWN_NAME -> message.contains("unknown host") ? message : "unknown host " + message;
+      default -> message;
+    };
   }
 }

@@ -19,8 +19,11 @@ import io.github.election4j.wire.Verdict;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -190,5 +193,20 @@ class PeerStatsTest {
       stats.onCallFailed(new UnknownHostException(message), 5, MAX_GAP);
       assertEquals("unknown host host", PeerTroubles.of(MEMBER, stats).orElseThrow().detail());
     }
+  }
+
+  @Test
+  @DisplayName("The deepest known cause of a failure to connect decides, in the words of sockets")
+  void wrappedByHttpClient() {
+    assertEquals("no route to host", PeerTroubles.describe(wrap(new NoRouteToHostException())));
+    assertEquals("connection refused", PeerTroubles.describe(wrap(new ClosedChannelException())));
+    assertEquals(
+        "network is unreachable",
+        PeerTroubles.describe(wrap(new SocketException("Network is unreachable"))));
+    assertEquals(Kind.UNKNOWN_NAME, failed(wrap(new UnresolvedAddressException())));
+  }
+
+  private static IOException wrap(Exception cause) {
+    return (IOException) new ConnectException(cause.getMessage()).initCause(cause);
   }
 }
