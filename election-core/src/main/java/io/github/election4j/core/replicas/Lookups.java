@@ -29,6 +29,9 @@ final class Lookups {
    */
   private long timeoutNanos = Times.MIN_LOOKUP_TIMEOUT;
 
+  /** Whether the lookup in flight has not begun, because it still waits for a thread. */
+  boolean isQueued;
+
   private boolean inFlight;
   private OptionalLong startedNanos = OptionalLong.empty();
   private Optional<LookupFailure> warnedFailure = Optional.empty();
@@ -79,10 +82,11 @@ final class Lookups {
   private void lookUpEvery(long intervalNanos, Review review) {
     warnOfFailure(review);
     if (inFlight && review.nowNanos - startedNanos.orElseThrow() >= timeoutNanos) {
+      LookupFailure.TimedOut late = new LookupFailure.TimedOut(timeoutNanos, isQueued);
       if (rules.failsInNormalStart()) {
-        review.actions.add(new Decision.Warn("lookup hangs", wording.warningOfHang(timeoutNanos)));
+        review.actions.add(new Decision.Warn("lookup hangs", wording.warningOfHang(late)));
       }
-      onFailure(new LookupFailure.TimedOut(timeoutNanos));
+      onFailure(late);
       setTimeout(2 * timeoutNanos);
     }
     if (!inFlight

@@ -85,6 +85,11 @@ public final class ReplicaPolicy {
     parts.lookups.onThrown(failure, nowNanos);
   }
 
+  /** Says whether the lookup in flight still waits for a thread. This affects only messages. */
+  public void setLookupQueued(boolean isQueued) {
+    parts.lookups.isQueued = isQueued;
+  }
+
   public void onReply(Member peer, PeerReply reply, long wallMillis, long nowNanos) {
     String sender = reply.header().sender().id();
     Optional<Report> report = Report.decode(reply);

@@ -181,13 +181,13 @@ public final class CoreElectionEngine implements ElectionEngine {
                     pod,
                     parts.driver().settings()));
     ReplicaLookups lookups = new ReplicaLookups(parts, list);
+    GroupDriver driver = parts.driver();
+    ReplicaDriver.Parts wiring =
+        new ReplicaDriver.Parts(
+            driver, parts.view(), parts.transport(), parts.log(), lookups, lookups::isQueued);
     ReplicaDriver replica =
-        new ReplicaDriver(
-            policies.apply(plan.self()),
-            parts.host().environment(),
-            new ReplicaDriver.Parts(
-                parts.driver(), parts.view(), parts.transport(), parts.log(), lookups));
-    parts.driver().setSteering(replica);
+        new ReplicaDriver(policies.apply(plan.self()), parts.host().environment(), wiring);
+    driver.setSteering(replica);
     parts.monitor().setReplica(replica);
     if (mayMove) {
       ReplicaMover mover =

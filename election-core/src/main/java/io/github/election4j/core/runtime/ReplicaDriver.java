@@ -46,6 +46,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -61,14 +62,16 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   /**
    * The parts of the election. {@code lookup} starts a lookup of the list, and must not block. Its
-   * result is cancelled if it takes too long.
+   * result is cancelled if it takes too long. {@code isLookupQueued} says whether that lookup still
+   * waits for a thread.
    */
   public record Parts(
       GroupDriver driver,
       PublishedView view,
       NonBlockingTransport transport,
       MemberLog log,
-      Supplier<CompletableFuture<Listing>> lookup) {}
+      Supplier<CompletableFuture<Listing>> lookup,
+      BooleanSupplier isLookupQueued) {}
 
   private final Parts parts;
   private final GroupDriver driver;
@@ -270,6 +273,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
     }
     try {
       long now = platform.nanoTime();
+      policy.setLookupQueued(parts.isLookupQueued().getAsBoolean());
       Decision decision = policy.review(status, driver.work().isAnyRunning(), wallMillis(), now);
       parts.log().setPodNames(decision.podNames());
       decision.actions().forEach(this::execute);

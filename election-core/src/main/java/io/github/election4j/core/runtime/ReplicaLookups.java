@@ -28,6 +28,9 @@ final class ReplicaLookups implements Supplier<CompletableFuture<Listing>> {
   /** The result of the latest request. The policy makes one at a time. */
   private volatile CompletableFuture<Listing> pending = new CompletableFuture<>();
 
+  /** Whether no lookup has begun since the latest request, as when all carrier threads are busy. */
+  private volatile boolean isQueued;
+
   private volatile Consumer<Listing> listener = listed -> {};
 
   ReplicaLookups(Components parts, ReplicaList list) {
@@ -59,8 +62,13 @@ final class ReplicaLookups implements Supplier<CompletableFuture<Listing>> {
   public CompletableFuture<Listing> get() {
     CompletableFuture<Listing> result = new CompletableFuture<>();
     pending = result;
+    isQueued = true;
     requests.release();
     return result;
+  }
+
+  boolean isQueued() {
+    return isQueued;
   }
 
   private void run() {
@@ -94,6 +102,7 @@ final class ReplicaLookups implements Supplier<CompletableFuture<Listing>> {
   }
 
   private void lookUp(CompletableFuture<Listing> result) {
+    isQueued = false;
     try {
       Listing listed =
           list.isPods() ? Listing.ofPods(listPods()) : Listing.ofAddresses(list.members());

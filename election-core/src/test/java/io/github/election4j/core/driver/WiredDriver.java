@@ -77,7 +77,9 @@ public record WiredDriver(
   public ReplicaDriver steer(ReplicaPolicy policy, Supplier<CompletableFuture<Listing>> lookup) {
     ReplicaDriver replica =
         new ReplicaDriver(
-            policy, environment, new ReplicaDriver.Parts(driver, view, transport, log, lookup));
+            policy,
+            environment,
+            new ReplicaDriver.Parts(driver, view, transport, log, lookup, () -> false));
     driver.setSteering(replica);
     monitor.setReplica(replica);
     return replica;

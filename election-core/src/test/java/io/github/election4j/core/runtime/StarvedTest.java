@@ -5,6 +5,8 @@
 package io.github.election4j.core.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
@@ -46,12 +48,7 @@ class StarvedTest {
       "A leader keeps its lease while no carrier thread is free for virtual threads, because"
           + " platform threads renew the lease")
   void leadsOn() throws Exception {
-    Process process =
-        OtherJvm.start(
-            StarvedProcess.class,
-            List.of(
-                "-Djdk.virtualThreadScheduler.parallelism=1",
-                "-Djdk.virtualThreadScheduler.maxPoolSize=1"));
+    Process process = startWithOneCarrier(StarvedProcess.class);
     try (BufferedReader output = process.inputReader()) {
       List<String> lines =
           output
@@ -61,6 +58,46 @@ class StarvedTest {
       assertEquals(List.of("held true, in one term true"), lines);
     } finally {
       process.destroyForcibly();
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "A lookup that cannot begin is blamed on the busy virtual threads, and not on the name"
+          + " service")
+  void lookup() throws Exception {
+    Process process = startWithOneCarrier(StarvedReplica.class);
+    try (BufferedReader output = process.inputReader()) {
+      String warning =
+          output.lines().filter(line -> line.contains("lookup of")).findFirst().orElseThrow();
+      assertTrue(warning.matches(".*virtual threads.*platform-threads.*"), warning);
+      assertFalse(warning.contains("name service"), warning);
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  private static Process startWithOneCarrier(Class<?> main) throws IOException {
+    return OtherJvm.start(
+        main,
+        List.of(
+            "-Djdk.virtualThreadScheduler.parallelism=1",
+            "-Djdk.virtualThreadScheduler.maxPoolSize=1"));
+  }
+
+  /** A sole replica whose task takes the only carrier. */
+  static final class StarvedReplica {
+    private StarvedReplica() {}
+
+    public static void main(String[] arguments) throws InterruptedException {
+      Election election =
+          Election.builder()
+              .replicas("one")
+              .replicaAddress("one")
+              .transport(new DirectBytes())
+              .start();
+      election.whileLeader(leadership -> StarvedProcess.Pin.touch());
+      election.awaitStop();
     }
   }
 

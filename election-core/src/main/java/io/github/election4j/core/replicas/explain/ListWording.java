@@ -26,9 +26,9 @@ record ListWording(String forSilence, String forLongWait, Optional<String> forSo
     return switch (settings.source()) {
       case FIXED_LIST ->
           new ListWording(
-              "start a replica at that address, or stop all replicas and start them again without"
-                  + " that address in the replica list. A stop of all replicas loses the job"
-                  + " records, so atLeastOnceWithin then repeats a finished run.",
+              "or start a replica at that address. Only if its process has certainly ended, stop"
+                  + " all replicas and start them without that address. That loses the job records,"
+                  + " so atLeastOnceWithin then repeats a finished run.",
               LOWER_STALENESS,
               Optional.empty());
       case DNS_NAME ->

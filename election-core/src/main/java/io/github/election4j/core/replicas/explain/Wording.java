@@ -186,7 +186,7 @@ public final class Wording {
                 failing.isEmpty() ? verb : "reply",
                 join(silent, Silence::address)),
         failing.isEmpty() ? "" : noReplyFrom(failing),
-        noReplyFrom(silent) + " If this persists, " + remedies.forSilence());
+        noReplyFrom(silent) + " If this persists, check the firewall, " + remedies.forSilence());
   }
 
   private static String noReplyFrom(List<Silence> silent) {
@@ -207,14 +207,20 @@ public final class Wording {
     return switch (failure) {
       case LookupFailure.Thrown thrown -> thrown.message();
       case LookupFailure.Empty ignored -> "the result is empty";
+      case LookupFailure.TimedOut late when late.wasQueued() ->
+          "it never began, because busy virtual threads hold all carrier threads. If a job or task"
+              + " computes for long, set platform-threads";
       case LookupFailure.TimedOut late ->
           "a lookup has not returned within %d s".formatted(late.timeoutNanos() / Times.SECOND);
     };
   }
 
-  public String warningOfHang(long timeoutNanos) {
+  public String warningOfHang(LookupFailure.TimedOut late) {
+    if (late.wasQueued()) {
+      return warningOf(late);
+    }
     return "A lookup of %s has not returned within %d s, so it is interrupted and retried. No cluster is bootstrapped until a lookup returns. Check the name service, or give the supplier a timeout."
-        .formatted(list, timeoutNanos / Times.SECOND);
+        .formatted(list, late.timeoutNanos() / Times.SECOND);
   }
 
   public String warningOf(LookupFailure failure) {

@@ -14,8 +14,8 @@ public sealed interface LookupFailure {
    */
   record Thrown(String message, boolean isRefusal) implements LookupFailure {}
 
-  /** The lookup was abandoned after its timeout. */
-  record TimedOut(long timeoutNanos) implements LookupFailure {}
+  /** The lookup was abandoned after its timeout. If it {@code wasQueued}, it has never begun. */
+  record TimedOut(long timeoutNanos, boolean wasQueued) implements LookupFailure {}
 
   /** The list has returned nothing, although this kind of list always names a process. */
   record Empty() implements LookupFailure {}
