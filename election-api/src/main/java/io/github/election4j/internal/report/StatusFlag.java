@@ -28,7 +28,11 @@ public enum StatusFlag {
   /** The member's minimum quorum is not reached unless every voter runs. */
   NEEDS_ALL_VOTERS(16),
   /** A task or job of the member is failing or stuck. */
-  WORK_FAILING(32);
+  WORK_FAILING(32),
+  /** The member may lead. A member of an older version sets neither this flag nor the next. */
+  ELIGIBLE(64),
+  /** The member may not lead at present. */
+  INELIGIBLE(128);
 
   private final long bit;
 

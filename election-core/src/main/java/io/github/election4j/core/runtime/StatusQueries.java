@@ -61,7 +61,8 @@ public record StatusQueries(PublishedView published, Monitor monitor, GroupDrive
             | StatusFlag.VOTER_UNCOUNTED.bitIf(monitor.hasUncountedVoter())
             | StatusFlag.NEEDS_ALL_VOTERS.bitIf(
                 voters > 2 && driver.settings().minimumQuorum() >= voters)
-            | StatusFlag.WORK_FAILING.bitIf(driver.work().isTroubled());
+            | StatusFlag.WORK_FAILING.bitIf(driver.work().isTroubled())
+            | (driver.isEligible() ? StatusFlag.ELIGIBLE : StatusFlag.INELIGIBLE).bitIf(true);
     return new StatusReply(
         new Sender(monitor.self().id(), flags, ConfigurationMember.UNKNOWN_IDENTITY),
         MemberRole.valueOf(view.role().name()),

@@ -13,6 +13,7 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionCounters.Refusal;
 import io.github.election4j.ElectionSettings.AllowAdmin;
+import io.github.election4j.internal.report.StatusFlag;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.spi.RequestRefusedException;
@@ -127,7 +128,7 @@ class RequestsTest {
       assertTrue(election.isLeader());
       for (Origin origin : List.of(HERE, FAR, MEMBER, PROVED)) {
         StatusReply reply = status(origin);
-        assertEquals(0, reply.sender().incarnation());
+        assertEquals(StatusFlag.ELIGIBLE.bitIf(true), reply.sender().incarnation());
         assertEquals(0, reply.sender().identity());
         ConfigurationMember self = reply.configuration().member("a").orElseThrow();
         assertEquals(0, self.identity());
