@@ -40,6 +40,9 @@ final class LeaderChanges {
   /** The topic of the only line that says no more than its event. */
   private static final String FIRST_LEADER = "first leader";
 
+  private static final String LEASE_WAIT =
+      " By default, work resumes once the old lease has ended.";
+
   private record Suspicion(Evidence evidence, long atNanos) {}
 
   private final Supplier<String> self;
@@ -134,7 +137,7 @@ final class LeaderChanges {
     }
     return new Line(
         "failover from " + old.id(),
-        after + " Failover from '" + old.id() + "': " + reason(old, nowNanos) + ".");
+        after + " Failover from '" + old.id() + "': " + reason(old, nowNanos) + "." + LEASE_WAIT);
   }
 
   private String reason(Leader old, long nowNanos) {

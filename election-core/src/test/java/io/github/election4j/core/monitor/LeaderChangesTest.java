@@ -57,7 +57,8 @@ class LeaderChangesTest {
     forget(1_200);
     assertEquals(
         "'c' is the leader of term 2, after 1.3 s without a known leader. Failover from 'b': its"
-            + " heartbeats stopped (last heartbeat 1.5 s ago).",
+            + " heartbeats stopped (last heartbeat 1.5 s ago). By default, work resumes once the"
+            + " old lease has ended.",
         elect("c", 2, 2_500));
   }
 
@@ -71,7 +72,8 @@ class LeaderChangesTest {
     forget(1_020);
     assertEquals(
         "'a' is the leader of term 2, after 12 ms without a known leader. Failover from 'b': its"
-            + " address refused connections (last heartbeat 32 ms ago).",
+            + " address refused connections (last heartbeat 32 ms ago). By default, work resumes"
+            + " once the old lease has ended.",
         elect("a", 2, 1_032));
   }
 
@@ -84,7 +86,8 @@ class LeaderChangesTest {
     changes.onEvidence("b", Evidence.CONNECTION_ENDED, nanos(900));
     assertEquals(
         "'c' is the leader of term 2, after 0 ms without a known leader. Failover from 'b': another"
-            + " election began (last heartbeat 20 ms ago).",
+            + " election began (last heartbeat 20 ms ago). By default, work resumes once the old"
+            + " lease has ended.",
         elect("c", 2, 1_020));
   }
 
@@ -96,7 +99,7 @@ class LeaderChangesTest {
     forget(100);
     assertEquals(
         "'b' is the leader of term 2, after 5 s without a known leader. Failover from 'a': its"
-            + " lease expired.",
+            + " lease expired. By default, work resumes once the old lease has ended.",
         elect("b", 2, 5_114));
   }
 
@@ -122,7 +125,7 @@ class LeaderChangesTest {
     assertEquals(line.formatted("b", 4, "a"), elect("b", 4, 1_030));
     assertEquals(
         "'c' is the leader of term 5, after 0 ms without a known leader. Failover from 'b': none of"
-            + " its heartbeats arrived.",
+            + " its heartbeats arrived. By default, work resumes once the old lease has ended.",
         elect("c", 5, 1_040));
   }
 
