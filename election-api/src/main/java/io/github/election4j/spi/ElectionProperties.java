@@ -299,7 +299,7 @@ public final class ElectionProperties {
       properties.refuse(
           "joining",
           "given with %d members".formatted(members.size()),
-          "expected %s for this member only; it gets the other members from the leader after you run: election members add %s"
+          "expected %s for this member only; it gets the other members from the leader after you run there: election members add %s (after a lost disk: members replace)"
               .formatted(properties.name(MEMBER), PlainText.argument(id + "=" + address)));
       return Optional.empty();
     }

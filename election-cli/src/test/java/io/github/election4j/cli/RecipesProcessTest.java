@@ -80,7 +80,7 @@ class RecipesProcessTest {
       follow("POD_NAME=a; " + hook.replace("/opt/election/bin/", ""));
     }
     assertEquals(leader, leader(), "what Kubernetes runs in one pod concerns that pod alone");
-    follow(Manual.block(MEMBERS, "--joining"));
+    follow(Manual.block(MEMBERS, "members add"));
 
     endMembers();
     List<String> recoveries = all(RECOVERY, Manual.read(MEMBERS));
@@ -112,6 +112,21 @@ class RecipesProcessTest {
     String remedy = "tr -s '[:space:]' ' ' | grep -q \"'a' .* members replace\"";
     shell.run("until { %s; } | %s; do sleep 0.5; done".formatted(once, remedy));
     assertTrue(shell.run(once).endsWith("closed\n"));
+  }
+
+  @Test
+  @DisplayName("The manual's procedure for a lost state directory gives the member its vote again")
+  void lostDirectory() throws Exception {
+    String gate = Manual.block(OPERATIONS, "until election status --all");
+    follow(Manual.block(OPERATIONS, "--priority 0"));
+    follow(gate);
+    members.removeLast().close();
+    Files.move(folder.resolve("c"), folder.resolve("lost"));
+
+    follow(Manual.block(MEMBERS, "members replace"));
+
+    follow(gate);
+    assertTrue(shell.run(here(gate.strip())).contains("3 of 3 voters"));
   }
 
   private void stopOldest() throws Exception {

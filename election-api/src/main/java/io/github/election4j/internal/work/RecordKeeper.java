@@ -29,8 +29,8 @@ import java.util.function.Predicate;
 final class RecordKeeper {
 
   static final String CHECK_TRANSPORT =
-      "Check that the transport and any proxy deliver envelopes, and that a transport with a size"
-          + " limit declares it in maxMessageBytes()";
+      "Check the network's MTU, that the transport and any proxy deliver envelopes, and that a"
+          + " transport with a size limit declares it in maxMessageBytes()";
 
   private static final String NO_ENVELOPES =
       "keeps no records of its scheduled jobs, because its transport has no envelopes. A failover"

@@ -285,7 +285,7 @@ class ClaimTest extends PlayedTimetable {
         500);
     lead();
     passTo(1_100);
-    assertTrue(names.ownerOf("job").orElseThrow().describeRepetition().contains("repeats the run"));
+    assertTrue(names.ownerOf("job").orElseThrow().describeRepetition().contains("run is repeated"));
     endRuns(JobStatus.Outcome.INTERRUPTED, any -> true);
     passTo(3_000);
 

@@ -67,6 +67,9 @@ record Client(
    */
   static final String NO_ANSWER = "no-answer";
 
+  private static final String RECOVERY =
+      ". If most voters' disks are lost for good, see: election help recover";
+
   private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(2);
 
   /**
@@ -261,7 +264,8 @@ record Client(
                   + Stream.concat(
                           report.unreachable().stream(), report.remedies().keySet().stream())
                       .collect(Collectors.joining("; "))
-              : "no reachable member knows a leader; try again later";
+              : "no reachable member knows a leader; try again later"
+                  + (report.isOfReplicas() ? "" : RECOVERY);
       return new Answer(NO_LEADER, why, Optional.empty());
     }
 
@@ -301,7 +305,8 @@ record Client(
       List<Throwable> causes = causes(failure);
       return new NoAnswer(
           UsageException.describe(failure),
-          causes.stream().flatMap(cause -> remedy(cause, replica).stream()).findFirst(),
+          // The deepest cause decides, because HttpClient wraps "no route" in a ConnectException.
+          causes.reversed().stream().flatMap(cause -> remedy(cause, replica).stream()).findFirst(),
           causes.stream().anyMatch(ForeignPeerException.class::isInstance)
               || causes.stream().anyMatch(RequestRefusedException.class::isInstance));
     }

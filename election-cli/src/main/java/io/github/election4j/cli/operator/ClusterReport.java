@@ -63,7 +63,7 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
         MemberAnswer answer = unreachable.get(member);
         if (answer == null) {
           answer = send(member, client);
-          if (answer.failure().filter(why -> !why.refusal()).isPresent()) {
+          if (answer.status().isEmpty() && !answer.failure().orElseThrow().refusal()) {
             unreachable.put(member, answer);
           }
         }
@@ -163,7 +163,9 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
    * term. Voters whose votes the claimant ignores are excluded.
    */
   private Set<String> agreeing(MemberAnswer claimant, StatusReply claim) {
-    return replies().stream()
+    return answers.stream()
+        .filter(answer -> !answer.hasLostVote())
+        .flatMap(answer -> answer.status().stream())
         .filter(reply -> !claimant.deniesVoteOf(reply.sender().id()))
         .filter(reply -> reply.term() == claim.term())
         .filter(reply -> reply.leader().equals(Optional.of(claim.sender().id())))

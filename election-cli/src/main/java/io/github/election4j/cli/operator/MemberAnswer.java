@@ -34,7 +34,8 @@ import java.util.stream.Stream;
 /**
  * The result of querying one member. A successful result contains the member's status and
  * optionally its peer report, which describes the member's view of the other members. A failed
- * result contains the reason for the failure.
+ * result contains the reason for the failure. A result has both a status and a failure if only the
+ * request for the peer report has failed.
  */
 record MemberAnswer(
     Member member,
@@ -45,7 +46,7 @@ record MemberAnswer(
     boolean replica) {
 
   static final String CANNOT_SAVE =
-      "cannot write to its state directory, and will fail at the next election; see its log";
+      "cannot write to its state directory, and will fail at the next election; follow its log";
 
   private static final String REFUSED = "refused-";
 
@@ -120,8 +121,12 @@ record MemberAnswer(
           ? with(reply)
           : this;
     } catch (IOException noAnswer) {
-      return this;
+      return withoutReport(client.explain(noAnswer));
     }
+  }
+
+  MemberAnswer withoutReport(Client.NoAnswer why) {
+    return new MemberAnswer(member, status, roundTrip, peers, Optional.of(why), replica);
   }
 
   MemberAnswer with(PeersReply reply) {
@@ -188,7 +193,7 @@ record MemberAnswer(
             .map(Member::address)
             .filter(known -> !known.isEmpty())
             .orElse(member.address());
-    return "has no vote: its state directory is not the one that the cluster has on record; attach the original disk (never a backup or copy), or run election members replace %1$s %1$s=%2$s"
+    return "has no vote: its state directory is not the one that the cluster has on record; attach the original disk (never a backup or copy), or run on the leader's machine: election members replace %1$s %1$s=%2$s"
         .formatted(member.id(), address);
   }
 
@@ -221,7 +226,8 @@ record MemberAnswer(
     List<String> remarks = new ArrayList<>();
     // Omit the remark during a normal shutdown, in which the application starts the hand-over by
     // making its member ineligible.
-    if (isIneligible() && !(isHandingOver() && ineligible().equals(List.of("application")))) {
+    if (!ineligible().isEmpty()
+        && !(isHandingOver() && ineligible().equals(List.of("application")))) {
       List<String> reasons = ineligible().stream().map(MemberAnswer::explain).toList();
       remarks.add(member.id() + ": not eligible to lead: " + String.join("; ", reasons));
     }
@@ -260,16 +266,17 @@ record MemberAnswer(
   }
 
   boolean isIneligible() {
-    return !ineligible().isEmpty();
+    return has(StatusFlag.INELIGIBLE) || !ineligible().isEmpty();
   }
 
   /**
-   * Returns whether the member's eligibility is unknown because the peer report, which contains the
-   * eligibility, was not received. Always false for an active leader, which is known to be
+   * Returns whether the member's eligibility is unknown, because the member runs an older version
+   * that tells it only in the peer report. Always false for an active leader, which is known to be
    * eligible.
    */
   boolean hidesEligibility() {
-    return peers.isEmpty() && status.filter(reply -> !reply.active()).isPresent();
+    boolean isTold = has(StatusFlag.ELIGIBLE) || has(StatusFlag.INELIGIBLE) || peers.isPresent();
+    return !isTold && status.filter(reply -> !reply.active()).isPresent();
   }
 
   /**
@@ -397,7 +404,7 @@ record MemberAnswer(
   }
 
   private String eligibility() {
-    return ineligible().isEmpty() ? "" : " (not eligible)";
+    return isIneligible() ? " (not eligible)" : "";
   }
 
   /**
@@ -455,7 +462,7 @@ record MemberAnswer(
       // For compatibility, the JSON keeps timing and eligibility among the counters, as the wire
       // format does.
       peers.get().counters().forEach(counters::put);
-      if (isIneligible()) {
+      if (!ineligible().isEmpty()) {
         json.put("notEligible", ineligible());
       }
       if (!report().cautions().isEmpty()) {

@@ -103,9 +103,9 @@ final class VoterCheck {
 
   /**
    * Returns a message for each ineligible member if the leader has no eligible successor. By
-   * default, members do not report their eligibility to remote clients. If any member is known to
-   * be ineligible, members with unknown eligibility are assumed to be ineligible too, because an
-   * update that breaks one member is likely to break all members.
+   * default, members of older versions do not report their eligibility to remote clients. If any
+   * member is known to be ineligible, members with unknown eligibility are assumed to be ineligible
+   * too, because an update that breaks one member is likely to break all members.
    */
   private static List<String> missingSuccessor(Configuration current, ClusterReport report) {
     List<MemberAnswer> candidates = candidates(current, report);
@@ -181,7 +181,7 @@ final class VoterCheck {
             .toList();
     if (!hidden.isEmpty() && !hasSuccessor(candidates)) {
       cautions.add(
-          "the eligibility of '%s' was not checked; run this command on a follower's machine, or with an operator's certificate"
+          "the eligibility of '%s' was not checked, because of an older version; run this command on a follower's machine, or with an operator's certificate"
               .formatted(String.join("', '", hidden)));
     }
     return cautions;
@@ -239,13 +239,11 @@ final class VoterCheck {
     if (answer.has(StatusFlag.NEEDS_ALL_VOTERS)) {
       return Optional.of("has a minimum quorum that needs every voter; add a voter");
     }
+    // A missing peer report may be the only evidence of a fault, so it must not count as a pass.
+    String what = answer.status().isEmpty() ? "is unreachable: " : "did not send its peer report: ";
     return answer
         .failure()
-        .map(
-            why ->
-                why.isOfOtherGroup()
-                    ? "does not run the group"
-                    : "is unreachable: " + why.reason());
+        .map(why -> why.isOfOtherGroup() ? "does not run the group" : what + why.reason());
   }
 
   private static Optional<String> faultAsFollower(
@@ -265,7 +263,8 @@ final class VoterCheck {
         && report.answers().stream().anyMatch(any -> any.restartNumberOf(id) > accepted)) {
       return Optional.of(
           "runs on an old copy of its state directory, which a follower refuses; start it with"
-              + " --joining and an empty directory, and run election members replace");
+              + " --joining and an empty directory, and run election members replace on the"
+              + " leader's machine");
     }
     if (own.role() != MemberRole.FOLLOWER) {
       return Optional.of("is %s; expected follower".formatted(Values.word(own.role())));

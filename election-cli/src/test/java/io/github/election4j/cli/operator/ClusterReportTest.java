@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -251,5 +252,14 @@ class ClusterReportTest {
 
     assertWording("status: not eligible", report.toText());
     assertTrue(report.toJson().contains("\"notEligible\":[\"task-hangs\"]"), report::toJson);
+  }
+
+  @Test
+  @DisplayName("A voter that has lost its state directory does not confirm a leader")
+  void lostVoteDoesNotConfirm() {
+    MemberAnswer wiped = Answers.answer("c", MemberRole.OBSERVER, 4, "a", 0);
+    ClusterReport report =
+        new ClusterReport(List.of(Answers.leader("a", 4), Answers.follower("b", 4, "a"), wiped));
+    assertEquals(Set.of("a", "b"), report.leader().orElseThrow().agreeing());
   }
 }

@@ -95,4 +95,13 @@ class NoAnswerTest {
       return client.withSearchTimeout().timeout().toSeconds();
     }
   }
+
+  @Test
+  @DisplayName("The deepest known cause of a failure decides the remedy")
+  void wrapped() {
+    IOException noRoute = new NoRouteToHostException();
+    IOException wrapper = (IOException) new ConnectException().initCause(noRoute);
+    assertEquals(
+        Client.NoAnswer.of(noRoute, false).remedy(), Client.NoAnswer.of(wrapper, false).remedy());
+  }
 }

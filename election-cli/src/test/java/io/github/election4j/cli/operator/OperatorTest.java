@@ -78,6 +78,10 @@ class OperatorTest {
       assertTrue(election.status().term() > term);
 
       output.reset();
+      assertEquals(0, run("transfer", "--to", "a"), this::messages);
+      assertWording("admin: transfer to the leader", output().replaceAll("\\d+", "N"));
+
+      output.reset();
       assertEquals(0, run("reset", "--id", "a", "--json"));
       assertWording("admin: reset", output());
       assertEquals("", messages());

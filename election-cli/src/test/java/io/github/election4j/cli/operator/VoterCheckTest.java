@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.internal.report.StatusFlag;
+import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.logging.Handler;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -278,5 +280,38 @@ class VoterCheckTest {
     assertWording(
         "--all: reservations",
         VoterCheck.verdict(List.of(), List.of(), VoterCheck.reservations(report)));
+  }
+
+  @Test
+  @DisplayName(
+      "election status --all fails if a voter answers the status request, but its peer report times"
+          + " out")
+  void lateReport() throws Exception {
+    MemberAnswer[] answers = cluster("a b c:remote");
+    assertEquals("", missing(answers));
+    ByteTransport silent =
+        new ByteTransport() {
+          @Override
+          public String name() {
+            return "silent";
+          }
+
+          @Override
+          public byte[] call(String address, byte[] request, Duration timeout) {
+            return null;
+          }
+
+          @Override
+          public AutoCloseable serve(String address, Handler handler) {
+            return () -> {};
+          }
+        };
+    Connections connections = new Connections(Optional.of(silent), Optional.empty());
+    try (Client client =
+        new Client(
+            List.of(), Optional.empty(), "default", true, connections, Duration.ofSeconds(1))) {
+      answers[2] = answers[2].withPeers(client);
+    }
+    assertWording("--all: late report", missing(answers).replaceAll("\\d+", "N"));
   }
 }

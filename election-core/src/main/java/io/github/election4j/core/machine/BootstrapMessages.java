@@ -50,14 +50,18 @@ public final class BootstrapMessages {
   }
 
   /** Returns the warning for a founder that has found an existing cluster and waits to be added. */
-  static String waitsToJoin(Member self, String peer, String evidence) {
-    return "This member does not bootstrap a cluster, because '%2$s' already has one, which %3$s. It waits to be added. If no leader contacts it, run on the leader's machine: 'election members add %4$s', or 'election members replace %1$s %4$s' if it has lost its disk, or 'election members move %4$s' if its address has changed."
-        .formatted(self.id(), peer, evidence, self.id() + "=" + self.address());
+  static String waitsToJoin(Member self, String peer, String evidence, boolean hasOtherDisk) {
+    String advice =
+        "If no leader contacts it, run on the leader's machine: 'election members add %2$s', or 'election members replace %1$s %2$s' if it has lost its disk, or 'election members move %2$s' if its address has changed"
+            .formatted(self.id(), self.id() + "=" + self.address());
+    return "This member does not bootstrap a cluster, because '%s' already has one, which %s. It waits to be added. %s."
+        .formatted(
+            peer, evidence, hasOtherDisk ? otherDiskAdvice(self.id(), self.address()) : advice);
   }
 
   /** Returns the remedy for a voter that runs with another state directory than its own. */
   public static String otherDiskAdvice(String id, String address) {
-    return "Attach the original disk (never a backup), or run 'election members replace %1$s %1$s=%2$s'"
+    return "Attach the original disk (never a backup), or run 'election members replace %1$s %1$s=%2$s' on the leader's machine"
         .formatted(id, address);
   }
 

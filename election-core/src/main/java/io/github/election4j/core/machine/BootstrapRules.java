@@ -201,7 +201,7 @@ final class BootstrapRules {
     }
     Optional<String> evidence = evidenceOfCluster(peer, reply);
     if (evidence.isPresent()) {
-      waitToJoin(peer, evidence.get(), nowNanos);
+      waitToJoin(peer, evidence.get(), reply.verdict() == Verdict.WRONG_IDENTITY, nowNanos);
     } else {
       discoveredBootstrap.onAnswer(peer, reply, nowNanos);
     }
@@ -218,7 +218,7 @@ final class BootstrapRules {
    */
   private Optional<String> evidenceOfCluster(String peer, ReplyHeader reply) {
     return switch (reply.verdict()) {
-      case WRONG_IDENTITY -> Optional.of("knows this member with another " + state.storage);
+      case WRONG_IDENTITY -> Optional.of("knows this member, but not its " + state.storage);
       case NOT_A_MEMBER ->
           Optional.of("does not list this member")
               .filter(
@@ -240,11 +240,12 @@ final class BootstrapRules {
    * Discards this node's list of founders permanently. The node can then become a member only by
    * being added to an existing cluster.
    */
-  private void waitToJoin(String peer, String evidence, long nowNanos) {
+  private void waitToJoin(String peer, String evidence, boolean hasOtherDisk, long nowNanos) {
     warnings.warnUnlessReplica(
         peer,
         "yielded",
-        BootstrapMessages.waitsToJoin(Member.of(state.self, state.startAddress), peer, evidence));
+        BootstrapMessages.waitsToJoin(
+            Member.of(state.self, state.startAddress), peer, evidence, hasOtherDisk));
     state.setBootstrap(BootstrapState.YIELDED);
     if (!state.configuration().equals(Configuration.NONE)) {
       installer.replaceFirst(Configuration.NONE, nowNanos);
@@ -322,7 +323,7 @@ final class BootstrapRules {
     boolean discovered = BootstrapState.isDiscovered(ours);
     if (BootstrapState.isComplete(theirs) && (named || discovered)) {
       String differences = BootstrapMessages.describeDifferences(ours, theirs);
-      waitToJoin(peer, "has a different list: " + differences, nowNanos);
+      waitToJoin(peer, "has a different list: " + differences, /* hasOtherDisk= */ false, nowNanos);
     } else if (named && discovered) {
       // Keep discovering instead of waiting to join, because the peer's leader may crash before its
       // list is durable on any member.

@@ -107,7 +107,7 @@ final class DuplicateSelfCheck {
     reports = Optional.of(counted);
     if (counted.count() >= requiredReports()) {
       state.fail(
-          "another process uses the member id '%s' with a copy of this state directory (reported by %s). Either directory may now lack a vote, so stop both processes, start the member as a joining member with an empty state directory, and run 'election members replace'"
+          "another process uses the member id '%s' with a copy of this state directory (reported by %s). Either directory may now lack a vote, so stop both processes, start the member as a joining member with an empty state directory, and run 'election members replace' on the leader's machine"
               .formatted(state.self, String.join(", ", counted.peers().keySet())));
     }
   }

@@ -150,7 +150,7 @@ final class HandOver {
 
   private String refusalReason(String wanted, boolean active, Tenure.Stage stage) {
     if (active) {
-      return "member '%s' cannot take over: it must be a reachable, eligible voter with a priority above 0 and the current configuration. The leader is unchanged"
+      return "member '%s' cannot take over: it must be a reachable, eligible voter with a priority above 0 and the current configuration. The leader is unchanged. See 'election status' for the member's state"
           .formatted(wanted);
     }
     return stage == Tenure.Stage.ELECTED

@@ -118,7 +118,7 @@ public final class OperatorMessages {
     String admin =
         switch (plan.settings().handOver().allowAdmin()) {
           case LOOPBACK -> "from this machine";
-          case TLS -> "with an admin certificate";
+          case TLS -> "with an operator's certificate or credential";
           case NONE -> "none";
         };
     return "Starting at %s. Members: %s. Transport: %s. Admin commands: %s."
@@ -133,12 +133,12 @@ public final class OperatorMessages {
   }
 
   static String diskFault(String fault) {
-    return "This member cannot save a vote, and will fail at the next election: %s. Stop no other member until the disk works again."
+    return "This member cannot save a vote, and will fail at the next election: %s. Stop no other member until this is repaired."
         .formatted(fault);
   }
 
   static String stale(Member peer, String origin) {
-    return "Messages of member '%1$s' from %2$s are refused, and their votes do not count, because they keep arriving with an earlier restart number than was already seen. Stop no other member. If an older process still runs beside the current one, stop that process. Otherwise the state directory is a backup or a copy: start '%1$s' as a joining member with an empty directory, and run: election members replace %1$s %3$s"
+    return "Messages of member '%1$s' from %2$s are refused, and their votes do not count, because they keep arriving with an earlier restart number than was already seen. Stop no other member. If an older process still runs beside the current one, stop that process. Otherwise the state directory is a backup or a copy: start '%1$s' as a joining member with an empty directory, and run on the leader's machine: election members replace %1$s %3$s"
         .formatted(peer.id(), origin, arguments(List.of(peer)));
   }
 
@@ -190,7 +190,7 @@ public final class OperatorMessages {
   }
 
   static String joiner(Member self) {
-    return "Member '%s' is waiting to join a cluster, and no leader has contacted it. To bootstrap a new cluster, and only if none has ever existed, start all members with the full member list, not as joining members. To add this member to a running cluster, run: election members add %s --member LEADER=HOST:PORT"
+    return "Member '%s' is waiting to join a cluster, and no leader has contacted it. To bootstrap a new cluster, and only if none has ever existed, start all members with the full member list, not as joining members. If the cluster already lists this member, check that it has a leader that can reach this address. To add this member to a running cluster, run on the leader's machine: election members add %s --member LEADER=HOST:PORT"
         .formatted(self.id(), arguments(List.of(self)));
   }
 
@@ -341,7 +341,7 @@ public final class OperatorMessages {
           last.failure()
               .ifPresentOrElse(
                   failure -> log.warning("stopped", "This member has stopped: " + failure + "."),
-                  () -> log.debug(() -> "This member was closed."));
+                  () -> log.event("closed", "This member was closed."));
       default -> log.debug(event::toString);
     }
   }

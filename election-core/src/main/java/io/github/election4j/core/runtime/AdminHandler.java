@@ -112,9 +112,9 @@ final class AdminHandler {
             reply(Outcome.INVALID, "a status request is not an admin command");
         case ControlRequest.PeersRequest ignored ->
             reply(Outcome.INVALID, "a peers request is not an admin command");
-        case ControlRequest.ResignRequest ignored -> leads(election.resign(timeout));
+        case ControlRequest.ResignRequest ignored -> leads(election.resign(timeout), false);
         case ControlRequest.TransferRequest transfer ->
-            leads(election.transferTo(transfer.successor(), timeout));
+            leads(election.transferTo(transfer.successor(), timeout), true);
         case ControlRequest.ResetRequest ignored -> {
           election.reset();
           yield reply(Outcome.DONE, "member '%s' waits for an election".formatted(parts.self()));
@@ -145,9 +145,10 @@ final class AdminHandler {
     }
   }
 
-  private OrderReply leads(Leader next) {
-    return reply(
-        Outcome.DONE, "'%s' leads term %d".formatted(next.id(), next.term()), Optional.of(next));
+  private OrderReply leads(Leader next, boolean isTransfer) {
+    String verb = isTransfer && next.id().equals(parts.self()) ? "already leads" : "leads";
+    String text = "'%s' %s term %d".formatted(next.id(), verb, next.term());
+    return reply(Outcome.DONE, text, Optional.of(next));
   }
 
   private OrderReply reply(Outcome outcome, String detail) {

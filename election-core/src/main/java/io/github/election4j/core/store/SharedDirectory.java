@@ -136,7 +136,7 @@ final class SharedDirectory {
     }
     if (commit.slots().isEmpty() && Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
       if (lockDirectory().wasVoteFileCreated()) {
-        throw VoteSlots.lost(
+        throw StateDirectory.lost(
             file, "is missing, although the file 'lock' beside it shows that it existed");
       }
       createVoteFile(group, memberId);

@@ -17,6 +17,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -182,6 +183,17 @@ final class StateDirectory implements Closeable {
             .formatted(directory, holder));
   }
 
+  /** The exception for a lost record, with instructions for the operator. */
+  static IOException lost(Path path, String problem) {
+    return new IOException(
+        """
+        vote record '%s' %s. Do not restore it from a backup: the member \
+        could vote twice. Start the member as a joining member with an empty state directory, and \
+        add it again with 'election members replace' on the leader's machine\
+        """
+            .formatted(path, problem));
+  }
+
   private static IOException unwritable(Path directory, IOException refused) {
     return new IOException(
         "state directory '%s' cannot be written (%s); repair the disk, or correct the directory's owner (chown -R) and permissions"
@@ -199,10 +211,12 @@ final class StateDirectory implements Closeable {
     try {
       path.getFileSystem().provider().checkAccess(path.resolve(VOTES), AccessMode.WRITE);
       if (!keyOf(path.resolve(VOTES)).equals(votesKey)) {
-        throw new IOException("the vote file was replaced");
+        throw new NoSuchFileException(VOTES);
       }
       lock.force(false);
       return this;
+    } catch (NoSuchFileException gone) {
+      throw lost(path.resolve(VOTES), "was deleted or replaced");
     } catch (IOException refused) {
       throw unwritable(path, refused);
     }

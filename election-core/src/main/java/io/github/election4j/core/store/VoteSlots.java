@@ -460,18 +460,7 @@ public final class VoteSlots implements Closeable {
   }
 
   private IOException damaged(String problem) {
-    return lost(path, "is damaged: " + problem);
-  }
-
-  /** The exception for a lost record, with instructions for the operator. */
-  static IOException lost(Path path, String problem) {
-    return new IOException(
-        """
-        vote record '%s' %s. Do not restore it from a backup: the member \
-        could vote twice. Start the member as a joining member with an empty state directory, and \
-        add it again with 'election members replace'\
-        """
-            .formatted(path, problem));
+    return StateDirectory.lost(path, "is damaged: " + problem);
   }
 
   /**

@@ -77,7 +77,11 @@ class PersistentMemberTest {
 
       Await.until(
           "it reports the fault",
-          () -> election.health().detail().contains("cannot save a vote"),
+          () ->
+              election
+                  .health()
+                  .detail()
+                  .matches(".*cannot save a vote.* joining .*members replace.*"),
           election::health);
     }
   }

@@ -67,7 +67,7 @@ class DiskCheckTest {
 
       String message =
           assertThrows(IOException.class, () -> directory.requireWritable(key)).getMessage();
-      assertTrue(message.contains("chown") && !message.contains("another"), message);
+      assertTrue(message.contains("members replace") && !message.contains("chown"), message);
     }
   }
 }

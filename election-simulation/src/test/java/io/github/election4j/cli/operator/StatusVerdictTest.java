@@ -5,6 +5,7 @@
 package io.github.election4j.cli.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionSettings;
@@ -16,6 +17,7 @@ import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.runtime.StatusQueries;
 import io.github.election4j.spi.StartOptions;
 import io.github.election4j.wire.VoteRecord;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -33,9 +36,9 @@ import org.junit.jupiter.api.Test;
  * in virtual time, and the command's own check judges their real replies. Whenever the check
  * passes, the seed is run again for each member, and that member is stopped.
  *
- * <p>The exceptions are those of the manual: the check has printed a caution, cannot see a broken
- * link between two followers, or may not ask the only member that knows a directory to be a copy.
- * The test is in the command's package, because the check is not public.
+ * <p>The exceptions are those of the manual: the check cannot see a broken link between two
+ * followers, or may not ask the only member that knows a directory to be a copy. The test is in the
+ * command's package, because the check is not public.
  */
 @DisplayName("The verdict of election status --all")
 class StatusVerdictTest {
@@ -65,6 +68,9 @@ class StatusVerdictTest {
       if (story.passesCheck()) {
         passed++;
         for (Member victim : story.members) {
+          if (story.passesWithLateReportOf(victim)) {
+            wrong.add("seed %d passes without the report of %s".formatted(seed, victim.id()));
+          }
           if (!new Story(seed).survivesStopOf(victim.id())) {
             wrong.add("seed %d, stop of %s after %s".formatted(seed, victim.id(), story.faults));
           }
@@ -77,6 +83,25 @@ class StatusVerdictTest {
     assertEquals(List.of(), wrong);
     assertTrue(
         passed > SEEDS / 5 && passed < SEEDS * 4 / 5, "the check passed " + passed + " times");
+  }
+
+  @Test
+  @DisplayName(
+      "A caller that gets no peer report still learns whether the leader has an eligible successor")
+  void eligibilityForEveryCaller() {
+    Story story =
+        LongStream.rangeClosed(1, SEEDS)
+            .mapToObj(Story::new)
+            .filter(each -> each.isHarmless)
+            .findFirst()
+            .orElseThrow();
+    story.local.clear();
+    assertTrue(story.passesCheck());
+
+    story.cluster.members().stream()
+        .filter(member -> !member.isActive())
+        .forEach(follower -> follower.setEligible(false));
+    assertFalse(story.passesCheck());
   }
 
   /** A cluster after the faults of one seed. */
@@ -104,7 +129,7 @@ class StatusVerdictTest {
       for (int index = 0; index < size; index++) {
         Member member = Member.of("m" + index, "m" + index);
         members.add(member.withPriority(index < 2 ? 1 + random.nextInt(2) : random.nextInt(3)));
-        if (index < 2 || random.nextBoolean()) {
+        if (random.nextBoolean()) {
           local.add(member.id());
         }
       }
@@ -190,8 +215,25 @@ class StatusVerdictTest {
     }
 
     boolean passesCheck() {
-      ClusterReport report = new ClusterReport(members.stream().map(this::ask).toList());
-      return VoterCheck.missing(report, members).isEmpty() && VoterCheck.cautions(report).isEmpty();
+      return passesCheck(members.stream().map(this::ask).toList());
+    }
+
+    /**
+     * Every story has three voters and two members that may lead, so nothing warrants a caution.
+     */
+    private boolean passesCheck(List<MemberAnswer> answers) {
+      ClusterReport report = new ClusterReport(answers);
+      assertEquals(List.of(), VoterCheck.cautions(report));
+      return VoterCheck.missing(report, members).isEmpty();
+    }
+
+    boolean passesWithLateReportOf(Member late) {
+      local.remove(late.id());
+      Client.NoAnswer timeout = Client.NoAnswer.of(new SocketTimeoutException(), false);
+      return passesCheck(
+          members.stream()
+              .map(each -> each.equals(late) ? ask(each).withoutReport(timeout) : ask(each))
+              .toList());
     }
 
     private MemberAnswer ask(Member asked) {
