@@ -143,7 +143,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- These tests run on Spring Boot 3.5 alone. .ci/spring runs applications on both versions. -->
+          <!-- These tests run on Spring Boot 3.5 alone. system-tests/spring-service/run runs applications on both versions. -->
           <classpathDependencyExcludes>org.springframework.boot:spring-boot-health</classpathDependencyExcludes>
           <systemPropertyVariables>
             <!--

@@ -41,7 +41,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 
-/** {@code .ci/spring} tests the pause of Spring Boot 4, and signals. */
+/** {@code system-tests/spring-service/run} tests the pause of Spring Boot 4, and signals. */
 @DisplayName("The Election bean in the life cycle of a Spring context")
 class ElectionLifecycleTest {
 

@@ -25,7 +25,9 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The readiness of replicas is tested with real ones, by {@code .ci/spring}. */
+/**
+ * The readiness of replicas is tested with real ones, by {@code system-tests/spring-service/run}.
+ */
 @DisplayName("The health checks of the starter")
 class HealthResultTest {
 

@@ -48,7 +48,9 @@ import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.context.support.SimpleThreadScope;
 
-/** {@code .ci/spring} tests transactions, AOT, signals and several processes. */
+/**
+ * {@code system-tests/spring-service/run} tests transactions, AOT, signals and several processes.
+ */
 @DisplayName("Methods with @LeaderScheduled")
 class LeaderScheduledTest {
 

@@ -16,7 +16,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.RollbackOn;
 import org.springframework.transaction.annotation.Transactional;
 
-/** {@code .ci/spring} shows the rollback itself, with a database. */
+/** {@code system-tests/spring-service/run} shows the rollback itself, with a database. */
 @DisplayName("The warning about transactions that do not roll back")
 class RollbackCheckTest {
 

@@ -53,7 +53,10 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.TaskExecutionOutcome;
 
-/** {@code .ci/spring} tests refreshes, the endpoint of Actuator and the exit status. */
+/**
+ * {@code system-tests/spring-service/run} tests refreshes, the endpoint of Actuator and the exit
+ * status.
+ */
 @DisplayName("@LeaderScheduled compared with Spring's @Scheduled")
 class SameAsScheduledTest {
   private static final ThreadLocal<String> USER = new ThreadLocal<>();

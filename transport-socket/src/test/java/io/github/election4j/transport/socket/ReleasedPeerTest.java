@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Two members of preview 1 have talked so: a hello each, a heartbeat that was granted, and one that
- * was refused. {@code .ci/upgrade} has whole clusters of both versions.
+ * was refused. {@code system-tests/upgrade/run} has whole clusters of both versions.
  */
 @DisplayName("Wire compatibility with preview release 1")
 class ReleasedPeerTest {
