@@ -1,11 +1,12 @@
 # Runs the parts of `.ci/run` side by side, and its tests on the oldest and the newest supported JDK.
-# That script needs Linux, so Windows and macOS test the library and run the demo.
+# That script needs Linux, so Windows and macOS test the library and run the demo. Their jobs start only by hand.
 name: ci
 
 on:
   push:
     branches: [main]
   pull_request:
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -39,10 +40,19 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.jdk }}
           cache: maven
+      # .ci/run installs packages only as root. Some distributions have promtool in the package prometheus.
+      - name: Install PostgreSQL, GnuPG and promtool
+        if: matrix.part == 'packaging'
+        run: |
+          sudo apt-get update -qq
+          sudo apt-get install -y -qq --no-install-recommends postgresql gnupg
+          sudo apt-get install -y -qq --no-install-recommends promtool ||
+            sudo apt-get install -y -qq --no-install-recommends prometheus
       # A runner has other JDKs, too.
       - run: .ci/run ${{ matrix.part }} -Dtoolchain.jdk.version='[${{ matrix.jdk }},${{ matrix.jdk }}.9999)'
 
   other-systems:
+    if: github.event_name == 'workflow_dispatch'
     name: ${{ matrix.os }}, JDK ${{ matrix.jdk }}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
