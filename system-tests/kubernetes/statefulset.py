@@ -143,6 +143,6 @@ class StatefulSetSteps:
         return manual.objects(self.api, manual.PERSISTENT_MANIFEST)
 
     def joining(self, objects):
-        [words] = re.findall(r'`("--joining".*?)`', manual.page('examples/kubernetes/README.md'))
+        [words] = re.findall(r'`("--joining".*?)`', manual.page('reference/kubernetes-manifests.md'))
         objects['StatefulSet']['spec']['template']['spec']['containers'][0]['command'][2:2] = json.loads(f'[{words}]')
         return objects

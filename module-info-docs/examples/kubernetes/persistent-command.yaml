@@ -1,5 +1,5 @@
 # Three persistent members of the command `election`, of which the leader runs /usr/local/bin/report.
-# See examples/kubernetes/README.md.
+# See reference/kubernetes-manifests.md.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: report}

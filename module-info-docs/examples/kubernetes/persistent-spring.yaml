@@ -1,4 +1,4 @@
-# Three persistent members in a Spring Boot service. See examples/kubernetes/README.md.
+# Three persistent members in a Spring Boot service. See reference/kubernetes-manifests.md.
 apiVersion: v1
 kind: Service
 metadata: {name: report}

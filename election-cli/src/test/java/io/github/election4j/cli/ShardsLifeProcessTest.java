@@ -77,7 +77,7 @@ class ShardsLifeProcessTest {
   @Test
   @DisplayName("Every command that ShardsLifeProcessTest runs appears in the manual")
   void commandsAreInTheManual() throws IOException {
-    String page = Files.readString(MANUAL.resolve("examples/programs/many-elections.md"));
+    String page = Files.readString(MANUAL.resolve("guide/many-elections.md"));
     for (String command : List.of(RUN, JOIN, GATE, LIST, SPREAD, REPLACE, RETIRE)) {
       assertTrue(page.contains(command), command);
     }
