@@ -5,9 +5,9 @@
 services:
   a: &member
     build: .
-    command: [--id, a, --, report]
+    command: [--first-term-from-clock, --id, a, --, report]
     environment: {ELECTION_MEMBERS: "a=a:7400,b=b:7400,c=c:7400"}
     volumes: ["a:/var/lib/report"]
-  b: {<<: *member, command: [--id, b, --, report], volumes: ["b:/var/lib/report"]}
-  c: {<<: *member, command: [--id, c, --, report], volumes: ["c:/var/lib/report"]}
+  b: {<<: *member, command: [--first-term-from-clock, --id, b, --, report], volumes: ["b:/var/lib/report"]}
+  c: {<<: *member, command: [--first-term-from-clock, --id, c, --, report], volumes: ["c:/var/lib/report"]}
 volumes: {a: {}, b: {}, c: {}}

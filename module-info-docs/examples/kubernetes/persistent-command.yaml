@@ -8,6 +8,8 @@ data:
     member = report-0=report-0.report:7400, report-1=report-1.report:7400, report-2=report-2.report:7400
     bind = 0.0.0.0:7400
     state = /var/lib/report/election
+    # Keeps fencing tokens rising if the cluster is ever created again.
+    first-term-from-clock = true
     restart = true
 ---
 apiVersion: v1

@@ -64,6 +64,8 @@ spec:
               value: report-0=report-0.report:7400,report-1=report-1.report:7400,report-2=report-2.report:7400
             - {name: ELECTION_BIND, value: "0.0.0.0:7400"}
             - {name: ELECTION_STATE, value: /var/lib/report/election}
+            # Keeps fencing tokens rising if the cluster is ever created again.
+            - {name: ELECTION_FIRST_TERM_FROM_CLOCK, value: "true"}
             # Restarts a member that has failed, for example because its disk was full.
             - {name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_LIVENESS_INCLUDE, value: "livenessState,election"}
             # A pod without a vote must be unready, or a rollout or a drain would stop one of the real voters.

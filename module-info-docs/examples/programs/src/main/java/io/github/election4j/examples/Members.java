@@ -18,7 +18,8 @@ final class Members {
 
   /** A builder for the member. The caller adds the state directory. */
   static ElectionBuilder member(String... words) {
-    ElectionBuilder member = Election.builder(words[0]);
+    // The terms, which are the fencing tokens, keep rising if the cluster is ever created again.
+    ElectionBuilder member = Election.builder(words[0]).firstTermFromClock(true);
     for (int i = 1; i < words.length; i++) {
       String[] idAndAddress = words[i].split("=", 2);
       member.member(idAndAddress[0], idAndAddress[1]);

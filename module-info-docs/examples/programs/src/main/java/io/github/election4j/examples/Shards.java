@@ -107,6 +107,7 @@ final class Shards implements AutoCloseable {
         .group(shard)
         .transport("socket")
         .stateDirectory(state)
+        .firstTermFromClock(true)
         .yieldAfter(Duration.ofSeconds(2));
   }
 
