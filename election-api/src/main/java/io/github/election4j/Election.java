@@ -113,8 +113,9 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns a builder that is configured from the entries of a map whose keys begin with the given
-   * prefix. An unknown key with that prefix is an error. The keys and values are the same as in the
-   * options file of {@code election run}, and are listed in the manual, in {@code settings.md}.
+   * prefix. An unknown key with that prefix is an error. The manual lists the keys in {@code
+   * settings.md}. The options file of {@code election run} shares most of them, but refuses other
+   * spellings, such as {@code members}, and the library's own keys, such as {@code task-grace}.
    *
    * {@snippet :
    * Election fromVariables = Election.builderFrom(System.getenv(), "election").start();      // ELECTION_ID

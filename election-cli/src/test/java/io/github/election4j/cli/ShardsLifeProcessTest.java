@@ -45,7 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ShardsLifeProcessTest {
 
   private static final String RUN =
-      "election run --id a --state /var/lib/app/election --groups shards.txt --yield-after 10s";
+      "election run --id a --state /var/lib/app/election --groups shards.txt --yield-after 10s"
+          + " --first-term-from-clock";
   private static final String JOIN =
       "election run --id d --joining --member d=10.0.0.4:7400 --state /var/lib/app/election"
           + " --groups shards.txt --yield-after 10s";

@@ -46,7 +46,7 @@ class StretchScoreTest {
       """
       # The score of stretching
 
-      Written by `StretchScoreTest`; verification.md explains it. Times are in milliseconds.
+      Written by `StretchScoreTest`, whose package comment explains it. Times are in milliseconds.
 
       | Trace | default: lost | in the second half | crash | freeze | `LOCAL`, stretching: lost | crash | freeze | floor: lease | lost | crash | freeze |
       |---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|
