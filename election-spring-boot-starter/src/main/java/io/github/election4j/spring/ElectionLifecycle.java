@@ -15,6 +15,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.ContextStartedEvent;
 import org.springframework.core.Ordered;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
@@ -71,11 +72,13 @@ final class ElectionLifecycle
     if (event instanceof ApplicationReadyEvent ready
         && ready.getApplicationContext().equals(context)) {
       locked(this::onReady);
-    } else if (isOwnClose(event)) {
+    } else if (isOwn(event, ContextClosedEvent.class)) {
       locked(this::onClosing);
-    } else if (event instanceof ContextRefreshedEvent refreshed
-        && refreshed.getApplicationContext().equals(context)) {
+    } else if (isOwn(event, ContextRefreshedEvent.class)) {
       hosted.ifPresent(this::onServersStarted);
+    } else if (isOwn(event, ContextStartedEvent.class)) {
+      // After a pause, a server may have started after this bean, so the contact wait begins again.
+      hosted.ifPresent(member -> member.setReachable(true));
     }
   }
 
@@ -88,15 +91,15 @@ final class ElectionLifecycle
   private void onServersStarted(HostedMember member) {
     context.addApplicationListener(
         event -> {
-          if (isOwnClose(event)) {
+          if (isOwn(event, ContextClosedEvent.class)) {
             election.close();
           }
         });
     member.setReachable(true);
   }
 
-  private boolean isOwnClose(ApplicationEvent event) {
-    return event instanceof ContextClosedEvent && event.getSource().equals(context);
+  private boolean isOwn(ApplicationEvent event, Class<?> type) {
+    return type.isInstance(event) && event.getSource().equals(context);
   }
 
   private void onReady() {

@@ -10,15 +10,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
+import io.github.election4j.internal.adapter.HostedMember;
 import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.inmemory.InMemoryTransportProvider;
+import io.github.election4j.transport.inmemory.ManualElection;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,6 +35,7 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
 /** The example for Spring MVC tests the same order in Tomcat. */
@@ -145,6 +150,31 @@ class HostedMemberTest {
       Await.until("the member leads", application.getBean(Election.class)::isLeader);
 
       assertTrue(System.nanoTime() - endNanos.get() > Duration.ofMillis(500).toNanos());
+    }
+  }
+
+  @Test
+  @DisplayName("After a pause, the contact wait begins again when all servers have started")
+  void resumed() {
+    List<Boolean> reachable = new ArrayList<>();
+    HostedMember member =
+        (HostedMember)
+            Proxy.newProxyInstance(
+                HostedMember.class.getClassLoader(),
+                new Class<?>[] {HostedMember.class},
+                (proxy, method, arguments) -> reachable.add((Boolean) arguments[0]));
+    try (GenericApplicationContext context = new GenericApplicationContext();
+        Election election = new ManualElection("a")) {
+      context.registerBean(
+          ElectionLifecycle.class,
+          () -> new ElectionLifecycle(election, Optional.of(member), context, true));
+      context.refresh();
+      reachable.clear();
+
+      context.stop();
+      context.start();
+
+      assertEquals(List.of(false, true, true), reachable);
     }
   }
 }
