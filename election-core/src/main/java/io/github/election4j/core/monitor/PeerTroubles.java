@@ -123,7 +123,8 @@ public final class PeerTroubles {
     return Stream.<Throwable>iterate(failure, cause -> cause != null, Throwable::getCause)
         .limit(MAX_CAUSE_DEPTH)
         .flatMap(cause -> kind(cause).stream())
-        .reduce((outer, inner) -> inner)
+        // A client may close its socket at a timeout, which must not hide that timeout.
+        .reduce((outer, inner) -> inner == Kind.OTHER && outer != Kind.REFUSED ? outer : inner)
         .map(kind -> new Trouble(kind, detail(kind, reason(failure))))
         .orElseGet(() -> new Trouble(Kind.OTHER, reason(failure)));
   }

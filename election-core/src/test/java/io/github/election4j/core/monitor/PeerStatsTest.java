@@ -203,6 +203,11 @@ class PeerStatsTest {
     assertEquals(
         "network is unreachable",
         PeerTroubles.describe(wrap(new SocketException("Network is unreachable"))));
+    assertEquals(
+        Kind.TIMED_OUT,
+        failed(
+            (IOException)
+                new SocketTimeoutException().initCause(new SocketException("Socket closed"))));
     assertEquals(Kind.UNKNOWN_NAME, failed(wrap(new UnresolvedAddressException())));
   }
 
