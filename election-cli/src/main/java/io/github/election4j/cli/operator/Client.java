@@ -68,7 +68,7 @@ record Client(
   static final String NO_ANSWER = "no-answer";
 
   private static final String RECOVERY =
-      ". If most voters' disks are lost for good, see: election help recover";
+      ". If half or more of the voters' disks are lost for good, see: election help recover";
 
   private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(2);
 

@@ -71,7 +71,7 @@ final class AdminHandler {
   private String describeAllowed() {
     return switch (parts.settings().handOver().allowAdmin()) {
       case LOOPBACK -> "only from its own machine (allow-admin loopback)";
-      case TLS -> "only from clients with an operator certificate (allow-admin tls)";
+      case TLS -> "only with an operator certificate or credential (allow-admin tls)";
       case NONE -> "from nobody (allow-admin none)";
     };
   }

@@ -188,8 +188,8 @@ final class StateDirectory implements Closeable {
     return new IOException(
         """
         vote record '%s' %s. Do not restore it from a backup: the member \
-        could vote twice. Start the member as a joining member with an empty state directory, and \
-        add it again with 'election members replace' on the leader's machine\
+        could vote twice. If it is lost, start the member as a joining member with an empty \
+        state directory, and run 'election members replace' on the leader's machine\
         """
             .formatted(path, problem));
   }
@@ -216,7 +216,7 @@ final class StateDirectory implements Closeable {
       lock.force(false);
       return this;
     } catch (NoSuchFileException gone) {
-      throw lost(path.resolve(VOTES), "was deleted or replaced");
+      throw lost(path.resolve(VOTES), "is gone or replaced. If it was moved, move it back");
     } catch (IOException refused) {
       throw unwritable(path, refused);
     }

@@ -69,6 +69,7 @@ class ShutdownLogTest {
           + " the member")
   void hookOfTheLibrary() throws Exception {
     List<String> lines = terminate(Hook.OF_LIBRARY, logging(CONSOLE));
+    assertCount(1, "This member was closed", lines);
     assertCount(1, HAND_OVER, lines);
     assertCount(1, OVERRUN, lines);
     assertCount(1, LEFT_BEHIND, lines);

@@ -216,11 +216,10 @@ public final class Wording {
   }
 
   public String warningOfHang(LookupFailure.TimedOut late) {
-    if (late.wasQueued()) {
-      return warningOf(late);
-    }
-    return "A lookup of %s has not returned within %d s, so it is interrupted and retried. No cluster is bootstrapped until a lookup returns. Check the name service, or give the supplier a timeout."
-        .formatted(list, late.timeoutNanos() / Times.SECOND);
+    return late.wasQueued()
+        ? warningOf(late)
+        : "A lookup of %s has not returned within %d s, so it is interrupted and retried. No cluster is bootstrapped until a lookup returns. Check the name service, or give the supplier a timeout."
+            .formatted(list, late.timeoutNanos() / Times.SECOND);
   }
 
   public String warningOf(LookupFailure failure) {
