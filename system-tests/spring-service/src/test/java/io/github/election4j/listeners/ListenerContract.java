@@ -79,7 +79,7 @@ abstract class ListenerContract {
     String members =
         "a=127.0.0.1:%d,b=127.0.0.1:%d,c=127.0.0.1:%d".formatted(FreePorts.next(3).toArray());
     Map<String, String> voter =
-        Map.of("id", "c", "members", members, "state", state("c"), "timing", "shared");
+        Map.of("id", "c", "members", members, "state", state("c"), "timing", "wide");
     try (Election third = Election.builderFrom(voter, "").eligible(false).start()) {
       ConfigurableApplicationContext first = startMember("a", members);
       ConfigurableApplicationContext second = startMember("b", members);
@@ -166,12 +166,13 @@ abstract class ListenerContract {
     booked.add(order);
   }
 
+  /** The lease is long, because a pause that ended it would deliver a message twice. */
   private ConfigurableApplicationContext startMember(String id, String members) {
     return start(
         "election.id=" + id,
         "election.members=" + members,
         "election.state=" + state(id),
-        "election.timing=shared",
+        "election.timing=wide",
         "election.task-grace=30s");
   }
 
