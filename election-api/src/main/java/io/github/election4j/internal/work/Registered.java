@@ -32,7 +32,7 @@ abstract class Registered implements Registration {
   interface Body {
     /**
      * Returns the application code for the run's thread. Whatever that code throws counts as a
-     * failure of the application, so the library's own preparations belong into this method.
+     * failure of the application, so the library's own preparations belong in this method.
      */
     LeadershipTask prepare(Run run);
 
