@@ -54,6 +54,10 @@ class SupervisionTest {
 
   @AfterEach
   void end() {
+    if (supervision == null) {
+      // An assumption has aborted the test before it called supervise().
+      return;
+    }
     supervision.on(SupervisorMessage.of(Kind.MEMBER_GONE));
     assertTimeoutPreemptively(TIMEOUT, supervision::awaitEnd, "it goes on without a member");
   }
