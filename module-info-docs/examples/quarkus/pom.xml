@@ -103,10 +103,12 @@
               <compileSourceRoots>
                 <root>${project.basedir}/src/test/java</root>
                 <root>${project.basedir}/../frameworks/src/test/java</root>
+                <root>${election4j.root}/election-api/src/test/java</root>
               </compileSourceRoots>
               <testIncludes>
                 <include>**/Quarkus*.java</include>
                 <include>**/RecipeContract.java</include>
+                <include>**/FreePorts.java</include>
               </testIncludes>
             </configuration>
           </execution>
