@@ -39,8 +39,15 @@ class ManyRunsTest {
           SystemPlatform.INSTANCE, fixture, Duration.ofMinutes(5), reports::add, event -> {});
   private final CountDownLatch finish = new CountDownLatch(1);
 
+  /**
+   * Separate from {@code finish}, because JDK 21 does not resume a virtual thread while an
+   * interrupt closes its channel. On one latch, the close would wait behind that thread for ever.
+   */
+  private final CountDownLatch finishClose = new CountDownLatch(1);
+
   @AfterEach
   void nothingIsLeft() {
+    finishClose.countDown();
     finish.countDown();
     member.close();
     fixture.shutdown();
@@ -119,7 +126,7 @@ class ManyRunsTest {
     @Override
     protected void implCloseChannel() throws IOException {
       try {
-        finish.await();
+        finishClose.await();
       } catch (InterruptedException unexpected) {
         throw new IOException(unexpected);
       }
