@@ -40,8 +40,9 @@ class ManyRunsTest {
   private final CountDownLatch finish = new CountDownLatch(1);
 
   /**
-   * Separate from {@code finish}, because JDK 21 does not resume a virtual thread while an
-   * interrupt closes its channel. On one latch, the close would wait behind that thread for ever.
+   * Releases the close of a {@link HangingChannel}. JDK 21 does not resume a task's virtual thread
+   * while an interrupt closes the task's channel, so the task and the close would deadlock if both
+   * waited on {@code finish}.
    */
   private final CountDownLatch finishClose = new CountDownLatch(1);
 
