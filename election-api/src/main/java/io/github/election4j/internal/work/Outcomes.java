@@ -254,8 +254,14 @@ final class Outcomes {
         .map(run::markReported)
         .orElse(true)) {
       cutShort.incrementAndGet();
-      String text =
-          cut.getMessage() + advice + thrown.map(cause -> ". It threw " + cause).orElse("");
+      String overlap =
+          run.hasOutlastedLease()
+              ? ". The run ended after its lease, so it may have overlapped the next leader's work."
+                  + " To make that harmless, check isValid() before each step, and use the term"
+                  + " as a fencing token"
+              : "";
+      String threw = thrown.map(cause -> ". It threw " + cause).orElse("");
+      String text = cut.getMessage() + advice + overlap + threw;
       host.log(Level.WARNING, run.term(), "run interrupted", text, Optional.empty());
     }
     return cut;

@@ -169,9 +169,14 @@ final class Run implements Leadership {
 
   /** Whether the end of the leadership may have kept the task from completing its work. */
   boolean isCutShort() {
+    return interrupted || foundInvalid || hasOutlastedLease();
+  }
+
+  /** Whether the next leader may already be working beside this run. */
+  boolean hasOutlastedLease() {
     // Check hasValidLease() before isHandingOver(), because a hand-over may begin between the two
     // reads.
-    return interrupted || foundInvalid || !(hasValidLease() || leadership.isHandingOver());
+    return !(hasValidLease() || leadership.isHandingOver());
   }
 
   /**

@@ -334,7 +334,7 @@ public final class OperatorMessages {
       case ElectionEvent.TaskOverrun overrun ->
           log.warning(
               "task overrun",
-              "A task is still running %s after its leadership ended. Make it return when it is interrupted."
+              "A task is still running %s after its leadership ended. It can overlap the next leader's work. Make it return when it is interrupted or isValid() is false, and use the term as a fencing token."
                   .formatted(duration(overrun.overrun().toNanos())));
       case ElectionEvent.Warning ignored -> {}
       case ElectionEvent.Stopped last ->

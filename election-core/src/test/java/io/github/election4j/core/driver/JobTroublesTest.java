@@ -190,6 +190,33 @@ class JobTroublesTest {
 
     Await.until("it has ended", () -> !work.isAnyRunning());
     assertEquals(1, work.runsCutShort());
+    // The next leader has waited for this run.
+    assertFalse(warningOfInterrupt().contains("overlap"), this::warningOfInterrupt);
+  }
+
+  @Test
+  @DisplayName(
+      "The warning about a run that has outlasted its lease names the overlap and its remedy")
+  void outlastsLease() {
+    work.schedule("report", OFTEN, run -> finish.acquireUninterruptibly());
+    member.lead(1);
+    Await.until("it runs", finish::hasQueuedThreads);
+
+    member.stepDown();
+    member.executor.execute(finish::release);
+
+    Await.until("it has ended", () -> !work.isAnyRunning());
+    for (String part : List.of("overlap", "isValid()", "fencing token")) {
+      assertTrue(warningOfInterrupt().contains(part), this::warningOfInterrupt);
+    }
+  }
+
+  private String warningOfInterrupt() {
+    return member.log.stream()
+        .map(TestWork.Line::text)
+        .filter(text -> text.contains("was interrupted in term"))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
