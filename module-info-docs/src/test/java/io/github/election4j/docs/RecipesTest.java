@@ -246,6 +246,25 @@ class RecipesTest {
     assertEquals(List.of(report("03-28", 2), "finished", "sleep"), lead(2, "", "03-28 02:05"));
   }
 
+  @Test
+  @DisplayName(
+      "The manual's backup script fails if pg_dump stops early, and publishes only a complete"
+          + " backup")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU date and setsid")
+  void nightlyBackup() throws Exception {
+    Files.copy(EXAMPLES.resolve("systemd/report"), folder.resolve("backup"));
+    Path dump = Files.createDirectory(folder.resolve("bin")).resolve("pg_dump");
+    String backup = "exec bash backup \"$@\"";
+
+    Files.writeString(dump, "#!/bin/sh\necho half; exit 1");
+    assertEquals(List.of(report("03-28", 1), "failed"), lead(1, backup, "03-28 02:00"));
+    assertEquals("", run("find . -name '2026*'"));
+
+    Files.writeString(dump, "#!/bin/sh\necho whole");
+    assertEquals(List.of(report("03-28", 2), "sleep"), lead(2, backup, "03-28 02:05"));
+    assertEquals("whole\n", run("zcat 2026-03-28.sql.gz"));
+  }
+
   private static String report(String day, int term) {
     return "report --day 2026-%s --fencing-token %d".formatted(day, term);
   }
