@@ -34,7 +34,8 @@ class NightlyPageTest {
   private static String[] arguments() throws IOException {
     List<String> arguments = new ArrayList<>();
     for (String line : Files.readAllLines(PAGE)) {
-      if (line.matches("(election\\.task-grace|management\\.\\S+) = .*")) {
+      if (line.matches(
+          "(election\\.(task-grace|lease|election-timeout|heartbeat)|management\\.\\S+) = .*")) {
         arguments.add("--" + line.replace(" = ", "="));
       }
     }

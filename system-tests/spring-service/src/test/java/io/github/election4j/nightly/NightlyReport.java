@@ -13,6 +13,7 @@ import org.springframework.stereotype.Component;
 @Component
 class NightlyReport {
   static final String NAME = "nightly-report";
+  static final String CRON = "${report.cron:0 0 2 * * *}";
 
   private final ReportWriter writer;
 
@@ -20,8 +21,14 @@ class NightlyReport {
     this.writer = writer;
   }
 
-  @LeaderScheduled(name = NAME, cron = "0 0 2 * * *", zone = "UTC", atLeastOnceWithin = "6h")
+  @LeaderScheduled(name = NAME, cron = CRON, zone = "UTC", atLeastOnceWithin = "6h")
   void run(ScheduledRun run) throws InterruptedException {
-    writer.write(LocalDate.ofInstant(run.scheduledTime(), ZoneOffset.UTC));
+    LocalDate day = LocalDate.ofInstant(run.scheduledTime(), ZoneOffset.UTC);
+    for (int part : writer.parts()) {
+      if (!run.isValid()) {
+        throw new InterruptedException("The leadership has ended");
+      }
+      writer.write(day, part, run.term());
+    }
   }
 }

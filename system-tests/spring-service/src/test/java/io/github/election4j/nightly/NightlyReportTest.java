@@ -41,9 +41,11 @@ class NightlyReportTest {
     final Semaphore finish = new Semaphore(0);
 
     @Override
-    void write(LocalDate day) throws InterruptedException {
-      starts.add(day);
-      finish.acquire();
+    void write(LocalDate day, int part, long term) throws InterruptedException {
+      if (part == 1) {
+        starts.add(day);
+        finish.acquire();
+      }
     }
   }
 

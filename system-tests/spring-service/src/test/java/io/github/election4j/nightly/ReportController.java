@@ -6,6 +6,7 @@ package io.github.election4j.nightly;
 
 import io.github.election4j.Election;
 import io.github.election4j.Leader;
+import io.github.election4j.Leadership;
 import java.time.LocalDate;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -25,11 +26,21 @@ class ReportController {
   @PostMapping("/reports/{day}")
   ResponseEntity<String> runByHand(@PathVariable("day") String day) throws Exception {
     LocalDate date = LocalDate.parse(day);
-    if (election.runJobIfLeader(NightlyReport.NAME, job -> writer.write(date))) {
+    if (election.runJobIfLeader(NightlyReport.NAME, job -> write(date, job))) {
       return ResponseEntity.ok("The report is written.");
     }
     String leader = election.leader().map(Leader::id).orElse("unknown");
     return ResponseEntity.status(409)
         .body(election.isLeader() ? "The report is already running." : "The leader is " + leader);
+  }
+
+  private void write(LocalDate day, Leadership job) throws InterruptedException {
+    for (int part : writer.parts()) {
+      // Unlike a ScheduledRun, a Leadership is not valid while a hand-over waits for the job.
+      if (!job.isHandingOver() && !job.isValid()) {
+        throw new InterruptedException("The leadership has ended");
+      }
+      writer.write(day, part, job.term());
+    }
   }
 }

@@ -5,12 +5,17 @@
 package io.github.election4j.nightly;
 
 import java.time.LocalDate;
+import java.util.List;
 import org.springframework.stereotype.Component;
 
 @Component
 class ReportWriter {
-  void write(LocalDate day) throws InterruptedException {
-    // Your work. A second call for the same day must replace or complete the first call's result.
-    System.out.println("Wrote the report of " + day);
+  List<Integer> parts() {
+    return List.of(1, 2, 3); // for example, the ids of your customers
+  }
+
+  void write(LocalDate day, int part, long term) throws InterruptedException {
+    // Your work. Reject a term below the highest that has written, and skip a part that exists.
+    System.out.println("Wrote part " + part + " of " + day + " in term " + term);
   }
 }

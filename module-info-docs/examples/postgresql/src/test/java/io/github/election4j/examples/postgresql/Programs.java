@@ -15,12 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Starts, signals and awaits child processes. */
-final class Programs {
+public final class Programs {
 
   private Programs() {}
 
   /** Appends both output streams to the log. */
-  static Process start(ProcessBuilder program, Path log) {
+  public static Process start(ProcessBuilder program, Path log) {
     try {
       return program
           .redirectErrorStream(true)
@@ -31,17 +31,17 @@ final class Programs {
     }
   }
 
-  static int exitStatus(Process process) {
+  public static int exitStatus(Process process) {
     Await.until("process " + process.pid() + " has exited", () -> !process.isAlive());
     return process.exitValue();
   }
 
-  static void signal(Process process, String signal) throws IOException {
+  public static void signal(Process process, String signal) throws IOException {
     List<String> kill = List.of("sh", "-c", "kill -" + signal + " " + process.pid());
     assertEquals(0, exitStatus(new ProcessBuilder(kill).start()), kill::toString);
   }
 
-  static String read(Path log) {
+  public static String read(Path log) {
     try {
       return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
     } catch (IOException e) {

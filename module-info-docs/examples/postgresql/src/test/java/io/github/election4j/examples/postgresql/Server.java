@@ -20,8 +20,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A PostgreSQL server on loopback, with its files in a temporary folder. */
-final class Server implements AutoCloseable {
+/**
+ * A PostgreSQL server on loopback, with its files in a temporary folder. The system test {@code
+ * database-jobs} uses it too.
+ */
+public final class Server implements AutoCloseable {
 
   /** The system property that names the folder of PostgreSQL's programs. */
   static final String BIN = "postgresql.bin";
@@ -36,7 +39,7 @@ final class Server implements AutoCloseable {
   private final Process process;
   private final AtomicInteger databases = new AtomicInteger();
 
-  Server(Path folder) throws IOException {
+  public Server(Path folder) throws IOException {
     this.folder = folder;
     root = Files.getAttribute(folder, "unix:uid").equals(0);
     Path secret = Files.writeString(folder.resolve("password"), password);
@@ -72,11 +75,11 @@ final class Server implements AutoCloseable {
     return database + "_" + worker;
   }
 
-  /** Returns the name of a new, empty database. */
-  String createDatabase() throws SQLException {
+  /** Returns the name of a new, empty database, with a {@link #role} for each worker. */
+  public String createDatabase(int workers) throws SQLException {
     String name = "example" + databases.incrementAndGet();
     execute("CREATE DATABASE " + name);
-    for (int worker = 0; worker < Cluster.SIZE; worker++) {
+    for (int worker = 0; worker < workers; worker++) {
       String role = role(name, worker);
       execute("CREATE ROLE %s SUPERUSER LOGIN PASSWORD '%s'".formatted(role, password));
       // The example must not inherit this level.
@@ -94,7 +97,7 @@ final class Server implements AutoCloseable {
     }
   }
 
-  String url(String database) {
+  public String url(String database) {
     return url(database, "test");
   }
 

@@ -37,7 +37,7 @@ final class Trial implements AutoCloseable {
 
   Trial(Server server, Cluster.Kind kind, Path folder) throws IOException, SQLException {
     this.server = server;
-    databaseName = server.createDatabase();
+    databaseName = server.createDatabase(Cluster.SIZE);
     database = new Database(server.url(databaseName));
     cluster =
         new Cluster(

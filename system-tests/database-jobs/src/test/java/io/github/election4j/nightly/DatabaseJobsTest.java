@@ -1,0 +1,220 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.nightly;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.github.election4j.examples.postgresql.Programs;
+import io.github.election4j.examples.postgresql.Server;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Each test blocks all jobs of the leader inside a transaction, replaces that leader, and checks
+ * the rows. Controls without the guards run in the same processes. Their wrong rows show that the
+ * event is harmful.
+ */
+@DisplayName("The manual's Spring jobs, in three processes on PostgreSQL")
+class DatabaseJobsTest {
+  private static final int REPLICAS = 3;
+  private static final List<Integer> ALL_PARTS = IntStream.rangeClosed(1, 100).boxed().toList();
+
+  private static final String UNGUARDED_BATCH = "unguarded-batch";
+  private static final List<String> RECIPES =
+      jobs(NightlyReport.NAME, AtomicReport.NAME, "batch-report");
+  private static final List<String> CONTROLS =
+      jobs(UnguardedReports.STEPS, UnguardedReports.ATOMIC, UNGUARDED_BATCH);
+
+  /** Omits the Batch control, which can finish between the end of a pause and its interrupt. */
+  private static final List<String> HARMED_BY_PAUSE =
+      List.of(UnguardedReports.STEPS, UnguardedReports.ATOMIC);
+
+  @AutoClose private static Server server;
+
+  /** The hour of the daily tick. That tick has passed, so a new cluster runs it at once. */
+  private final int pastHour = LocalTime.now(ZoneOffset.UTC).minusHours(1).getHour();
+
+  private final List<Replica> replicas = new ArrayList<>();
+  @AutoClose private ReportDatabase database;
+  private Path logs;
+
+  /** Omits the Batch jobs if the service is built without them. */
+  private static List<String> jobs(String... names) {
+    return Stream.of(names)
+        .filter(name -> ReportDatabase.HAS_BATCH || !name.contains("batch"))
+        .toList();
+  }
+
+  @BeforeAll
+  static void startServer(@TempDir Path folder) throws IOException {
+    server = new Server(folder);
+  }
+
+  @BeforeEach
+  void createDatabase(TestInfo test) throws Exception {
+    database = new ReportDatabase(server);
+    logs =
+        Files.createDirectories(
+            Path.of("target/logs", test.getTestMethod().orElseThrow().getName()));
+  }
+
+  @AfterEach
+  void killReplicas() {
+    replicas.forEach(Replica::kill);
+  }
+
+  @Test
+  @DisplayName(
+      "The rows are right if the leader pauses beyond its lease, and resumes during the repetition")
+  void pause() throws IOException {
+    Replica old = startAndBlockLeader();
+    old.signal("STOP");
+    Replica next = awaitSuccessor(old);
+    old.signal("CONT");
+    database.unblock(old.number());
+    awaitInterruptedRuns(old);
+    assertRows(next, HARMED_BY_PAUSE);
+  }
+
+  @Test
+  @DisplayName("The rows are right if the leader resumes only after the repetition has ended")
+  void longPause() throws IOException {
+    Replica old = startAndBlockLeader();
+    old.signal("STOP");
+    database.unblock(old.number());
+    Replica next = awaitSuccessor(old);
+    RECIPES.forEach(next::awaitEnd);
+    old.signal("CONT");
+    awaitInterruptedRuns(old);
+    assertRows(next, HARMED_BY_PAUSE);
+  }
+
+  @Test
+  @DisplayName("The rows are right if the runs exceed the grace period after SIGTERM")
+  void exceededGrace() throws IOException {
+    // The close timeout keeps the old process alive until the runs overlap, even on a slow machine.
+    Replica old = startAndBlockLeader("-Delection.task-grace=2s", "-Delection.close-timeout=50s");
+    old.signal("TERM");
+    Replica next = awaitSuccessor(old);
+    database.unblock(old.number());
+    Programs.exitStatus(old.process());
+    assertRows(next, CONTROLS);
+  }
+
+  @Test
+  @DisplayName("The rows are right if the leader is killed")
+  void kill() throws IOException {
+    Replica old = startAndBlockLeader();
+    old.kill();
+    database.unblock(old.number());
+    assertRows(awaitSuccessor(old), jobs(UNGUARDED_BATCH));
+  }
+
+  @Test
+  @DisplayName("The rows are right if the leader never resumes, and its connections stay open")
+  void deadMachine() throws IOException {
+    Replica old = startAndBlockLeader();
+    old.signal("STOP");
+    database.unblock(old.number());
+    assertRows(awaitSuccessor(old), jobs(UNGUARDED_BATCH));
+  }
+
+  @Test
+  @DisplayName("The rows stay right if a restart of all replicas repeats the finished runs")
+  void finishedRuns() throws IOException {
+    for (int start = 0; start < 2; start++) {
+      killReplicas();
+      replicas.clear();
+      startReplicas();
+      assertRows(awaitLeader(replicas), List.of());
+    }
+  }
+
+  private void startReplicas(String... properties) throws IOException {
+    List<String> addresses = Stream.generate(FreePorts::nextAddress).limit(REPLICAS).toList();
+    List<String> options = new ArrayList<>(List.of(properties));
+    options.add("-Delection.replicas=" + String.join(",", addresses));
+    options.add("-Dreport.cron=0 0 " + pastHour + " * * *");
+    for (int number = 0; number < REPLICAS; number++) {
+      replicas.add(Replica.start(number, database.url, options, logs));
+    }
+    // Each stage has its own timeout, because the whole start can take a minute on a busy machine.
+    for (String stage : List.of("HikariPool", "Initialized JPA", "Started DatabaseService")) {
+      replicas.forEach(replica -> replica.awaitLog(stage));
+    }
+  }
+
+  /** Returns the first leader, when each of its jobs is blocked in the middle of its report. */
+  private Replica startAndBlockLeader(String... properties) throws IOException {
+    IntStream.range(0, REPLICAS).forEach(database::block);
+    startReplicas(properties);
+    Replica leader = awaitLeader(replicas);
+    List<Integer> expected = Collections.nCopies(RECIPES.size() + CONTROLS.size(), leader.number());
+    Await.until(
+        "all jobs are blocked", () -> database.blockedSessions().equals(expected), leader::log);
+    othersThan(leader).forEach(follower -> database.unblock(follower.number()));
+    return leader;
+  }
+
+  /** Returns the next leader, when it has repeated the controls, which wait for no fence. */
+  private Replica awaitSuccessor(Replica old) {
+    Replica next = awaitLeader(othersThan(old));
+    CONTROLS.forEach(next::awaitEnd);
+    return next;
+  }
+
+  private List<Replica> othersThan(Replica leader) {
+    return replicas.stream().filter(replica -> !replica.equals(leader)).toList();
+  }
+
+  private Replica awaitLeader(List<Replica> candidates) {
+    Predicate<Replica> hasStartedRun = replica -> replica.log().contains("has started its run");
+    Await.until(
+        "a leader starts the jobs", () -> candidates.stream().anyMatch(hasStartedRun), () -> logs);
+    return candidates.stream().filter(hasStartedRun).findFirst().orElseThrow();
+  }
+
+  private static void awaitInterruptedRuns(Replica old) {
+    Stream.concat(RECIPES.stream(), CONTROLS.stream())
+        .forEach(job -> assertEquals("INTERRUPTED", old.awaitEnd(job), old::log));
+  }
+
+  private void assertRows(Replica leader, List<String> harmedControls) {
+    for (String job : RECIPES) {
+      String outcome = leader.awaitEnd(job);
+      assertEquals(ALL_PARTS, readAndPrintParts(job), () -> job + "\n" + leader.log());
+      assertEquals("SUCCEEDED", outcome, leader::log);
+    }
+    for (String job : harmedControls) {
+      assertNotEquals(ALL_PARTS, readAndPrintParts(job), job);
+    }
+  }
+
+  private List<Integer> readAndPrintParts(String job) {
+    List<Integer> parts = database.parts(job);
+    System.out.printf("%s: %s has %d rows%n", logs.getFileName(), job, parts.size());
+    return parts;
+  }
+}
