@@ -193,7 +193,8 @@ public interface Election extends AutoCloseable {
    *       that are known to be short, and leaves the ticks of the other jobs to the next leader.
    *       Runs are interrupted after nine tenths of the {@linkplain ElectionBuilder#taskGrace task
    *       grace period}, which defaults to 15 s for scheduled jobs.
-   *   <li>If the lease is lost, the run is interrupted immediately.
+   *   <li>If the lease is lost, the run is interrupted immediately. A run that ignores an interrupt
+   *       can overlap the next leader's runs: see {@link ScheduledRun#isValid()}.
    *   <li>The next leader logs a warning for each run that was interrupted or whose process
    *       crashed. That leader repeats the run only if the schedule uses {@link
    *       Schedule#atLeastOnceWithin}.
@@ -292,7 +293,9 @@ public interface Election extends AutoCloseable {
    * task grace period}, so choose a grace period that is longer than your longest job. A job can
    * call {@link Leadership#isHandingOver()} to find out that it should finish soon. If the job runs
    * inside a task, the task's interrupt is deferred in the same way. <b>If the lease is lost,</b>
-   * even during a hand-over, the job is interrupted immediately.
+   * even during a hand-over, the job is interrupted immediately. A job that ignores an interrupt
+   * can overlap the next leader's work, so pass {@link Leadership#term()} to the store as a fencing
+   * token.
    *
    * <p>A job counts as <em>interrupted</em> if its thread was interrupted for one of these reasons,
    * if it ends after the lease has ended, or if {@link Leadership#isValid()} returned false to the

@@ -235,9 +235,9 @@ public final class ElectionBuilder {
 
   /**
    * Sets the task grace period, which is how long a hand-over waits for tasks to end. If a task
-   * takes longer, the lease is not released, and the next leader waits until the lease has expired.
-   * A {@linkplain Election#runJobIfLeader job} is interrupted after nine tenths of the grace
-   * period; any other task is interrupted immediately.
+   * takes longer, the lease is not released, and the next leader starts when the lease has expired,
+   * even if the task is still running. A {@linkplain Election#runJobIfLeader job} is interrupted
+   * after nine tenths of the grace period; any other task is interrupted immediately.
    *
    * @param grace 0 to 60 minutes, and at most two thirds of the close timeout. If the close timeout
    *     is not set, its default is raised to satisfy this rule. The default is 1 s, or 15 s for

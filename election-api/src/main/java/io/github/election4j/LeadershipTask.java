@@ -17,8 +17,9 @@ public interface LeadershipTask {
    * ElectionBuilder#platformThreads()} is set. The run starts when this member becomes the active
    * leader, and is interrupted when the member stops being active. The task should then return
    * within the task grace period; otherwise the lease is not released, and the next leader waits
-   * until the lease has expired. The task may block and may call any method of {@link Election}. A
-   * task that returns on its own does not run again in the same term.
+   * until the lease has expired, and then starts even if the task is still running. The task may
+   * block and may call any method of {@link Election}. A task that returns on its own does not run
+   * again in the same term.
    *
    * <p>An interrupted task can call {@link Leadership#isHandingOver()} to find out whether it may
    * still finish its current work.

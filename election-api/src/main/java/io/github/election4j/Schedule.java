@@ -192,6 +192,9 @@ public final class Schedule {
    * tick is abandoned with a warning, because the job may be the cause of the crashes. A run that
    * is only interrupted, as by the loss of the lease, is repeated until {@code time} has passed.
    *
+   * <p><b>A run that ignores its interrupt can overlap the repetition:</b> see {@link
+   * ScheduledRun#isValid()}.
+   *
    * <p>This option cannot be used with a fixed delay, because such a job already runs at the start
    * of each leadership.
    *

@@ -33,6 +33,12 @@ public interface ScheduledRun {
    * Returns whether this run may continue. Unlike {@link Leadership#isValid()}, the result stays
    * true during a hand-over, because the next leader waits for this run.
    *
+   * <p><b>An interrupt only asks a run to stop.</b> A run that ignores it, as JDBC does on a
+   * platform thread, can overlap the next leader's repetition or next tick. In a shutdown, such a
+   * run can continue until the process ends. So call this method before each step, and throw an
+   * exception if the result is false. The lease can also end during a step, so let the store check
+   * {@link #term()} in each transaction.
+   *
    * @return false if the lease is lost, or if the library has interrupted this run
    */
   boolean isValid();

@@ -40,6 +40,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * starter warns if the method's transaction would commit after a checked exception; it does not
  * check the methods that the job calls.
  *
+ * <p><b>A run that ignores its interrupt, as JDBC and JPA do on a platform thread, can overlap the
+ * next leader's repetition or next tick:</b> see {@link ScheduledRun#isValid()}.
+ *
  * <p>The application fails to start in these cases:
  *
  * <ul>
@@ -136,7 +139,8 @@ public @interface LeaderScheduled {
 
   /**
    * Repeats a run that a crash or a deployment has interrupted, if its tick is younger than this
-   * time: see {@link Schedule#atLeastOnceWithin}. It needs {@link #cron} or {@link #fixedRate}.
+   * time: see {@link Schedule#atLeastOnceWithin}. It needs {@link #cron} or {@link #fixedRate}. The
+   * interrupted run can overlap the repetition: see {@link ScheduledRun#isValid()}.
    *
    * @return a number in {@link #timeUnit}, or a duration such as {@code 6h}; by default a tick
    *     starts at most once

@@ -9,7 +9,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Stands for your database. */
+/**
+ * Stands for your database. An old leader's run can continue beside the next leader's, so begin
+ * each real transaction with the fence of the manual's page "Database jobs in Spring".
+ */
 @Component
 class Store {
 
