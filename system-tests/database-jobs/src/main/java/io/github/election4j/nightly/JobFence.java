@@ -21,7 +21,7 @@ class JobFence {
   @Transactional(propagation = Propagation.MANDATORY)
   public void acquire(String job, long term) {
     // Without this timeout, a dead machine keeps the lock, and the next leader writes nothing.
-    jdbc.execute("SET LOCAL idle_in_transaction_session_timeout = '10s'");
+    jdbc.execute("SET LOCAL idle_in_transaction_session_timeout = '30s'");
     String raise = "UPDATE fence SET term = ? WHERE job = ? AND term <= ?";
     if (jdbc.update(raise, term, job, term) != 1) {
       throw new IllegalStateException(

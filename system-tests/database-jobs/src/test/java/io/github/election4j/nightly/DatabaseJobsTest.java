@@ -14,6 +14,7 @@ import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each test blocks all jobs of the leader inside a transaction, replaces that leader, and checks
@@ -46,10 +49,6 @@ class DatabaseJobsTest {
       jobs(NightlyReport.NAME, AtomicReport.NAME, "batch-report");
   private static final List<String> CONTROLS =
       jobs(UnguardedReports.STEPS, UnguardedReports.ATOMIC, UNGUARDED_BATCH);
-
-  /** Omits the Batch control, which can finish between the end of a pause and its interrupt. */
-  private static final List<String> HARMED_BY_PAUSE =
-      List.of(UnguardedReports.STEPS, UnguardedReports.ATOMIC);
 
   @AutoClose private static Server server;
 
@@ -92,10 +91,21 @@ class DatabaseJobsTest {
     Replica old = startAndBlockLeader();
     old.signal("STOP");
     Replica next = awaitSuccessor(old);
-    old.signal("CONT");
     database.unblock(old.number());
-    awaitInterruptedRuns(old);
-    assertRows(next, HARMED_BY_PAUSE);
+    resumeAndAssertRows(old, next);
+  }
+
+  /** The pauses end before and after Batch's recovery, but both before the fence's timeout. */
+  @ParameterizedTest
+  @ValueSource(ints = {15, 26})
+  @DisplayName("The rows are right if the leader pauses between two statements of a transaction")
+  void idlePause(int seconds) throws IOException {
+    Replica old = startAndBlockLeader();
+    old.signal("STOP");
+    database.unblock(old.number());
+    Await.holdsFor(
+        Duration.ofSeconds(seconds), "the leader is paused", old.process()::isAlive, old::log);
+    resumeAndAssertRows(old, awaitSuccessor(old));
   }
 
   @Test
@@ -106,9 +116,7 @@ class DatabaseJobsTest {
     database.unblock(old.number());
     Replica next = awaitSuccessor(old);
     RECIPES.forEach(next::awaitEnd);
-    old.signal("CONT");
-    awaitInterruptedRuns(old);
-    assertRows(next, HARMED_BY_PAUSE);
+    resumeAndAssertRows(old, next);
   }
 
   @Test
@@ -196,9 +204,12 @@ class DatabaseJobsTest {
     return candidates.stream().filter(hasStartedRun).findFirst().orElseThrow();
   }
 
-  private static void awaitInterruptedRuns(Replica old) {
+  private void resumeAndAssertRows(Replica old, Replica next) throws IOException {
+    old.signal("CONT");
     Stream.concat(RECIPES.stream(), CONTROLS.stream())
         .forEach(job -> assertEquals("INTERRUPTED", old.awaitEnd(job), old::log));
+    // Omits the Batch control, which can finish between the end of the pause and its interrupt.
+    assertRows(next, List.of(UnguardedReports.STEPS, UnguardedReports.ATOMIC));
   }
 
   private void assertRows(Replica leader, List<String> harmedControls) {

@@ -37,6 +37,7 @@ class ReportController {
   private void write(LocalDate day, Leadership job) throws InterruptedException {
     for (int part : writer.parts()) {
       // Unlike a ScheduledRun, a Leadership is not valid while a hand-over waits for the job.
+      // Both methods return false once the lease has ended.
       if (!job.isHandingOver() && !job.isValid()) {
         throw new InterruptedException("The leadership has ended");
       }
