@@ -4,6 +4,8 @@
  */
 package io.github.election4j.spring;
 
+import static org.springframework.beans.factory.BeanFactoryUtils.transformedBeanName;
+
 import io.github.election4j.Election;
 import io.github.election4j.internal.adapter.HostedMember;
 import java.util.Optional;
@@ -17,6 +19,7 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.ContextStartedEvent;
 import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /**
@@ -58,6 +61,10 @@ final class ElectionLifecycle
     this.hosted = hosted;
     this.context = context;
     this.mayLead = mayLead;
+    // Spring creates this bean again if a listener removes a server after onHostedClosing().
+    if (hosted.isPresent() && context.isClosed()) {
+      onHostedClosing();
+    }
   }
 
   /** Comes first, so that a listener that blocks delays neither the leader nor the hand-over. */
@@ -82,20 +89,49 @@ final class ElectionLifecycle
     }
   }
 
-  /**
-   * The phase does not put this bean first at a shutdown, because gRPC servers and the listeners of
-   * brokers have the highest phase too. So the member closes in the last listener of the {@link
-   * ContextClosedEvent}, before any phase stops. This bean must not depend on the servers instead,
-   * because Spring removes a bean's dependents with that bean.
-   */
   private void onServersStarted(HostedMember member) {
-    context.addApplicationListener(
-        event -> {
-          if (isOwn(event, ContextClosedEvent.class)) {
-            election.close();
-          }
-        });
+    context.addApplicationListener(new FirstCloseListener());
     member.setReachable(true);
+  }
+
+  /**
+   * Makes Spring call {@link #stop} before it stops any server. The phase is not enough, because
+   * gRPC servers and the listeners of brokers have the highest phase too, but within a phase Spring
+   * stops a bean's dependents first. This bean becomes a dependent only at the shutdown, because
+   * Spring destroys the dependents of any bean that the application removes.
+   */
+  private void onHostedClosing() {
+    locked(this::onClosing);
+    for (String name : context.getBeanNamesForType(SmartLifecycle.class, false, false)) {
+      if (!name.equals(BEAN_NAME)) {
+        context.getBeanFactory().registerDependentBean(transformedBeanName(name), BEAN_NAME);
+      }
+    }
+  }
+
+  /**
+   * Runs before the application's listeners, because Spring skips the remaining listeners if one
+   * throws. It also runs on the closing thread, because Spring does not wait for an asynchronous
+   * listener.
+   */
+  private final class FirstCloseListener
+      implements ApplicationListener<ContextClosedEvent>, PriorityOrdered {
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+      if (isOwn(event, ContextClosedEvent.class)) {
+        onHostedClosing();
+      }
+    }
+
+    @Override
+    public int getOrder() {
+      return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public boolean supportsAsyncExecution() {
+      return false;
+    }
   }
 
   private boolean isOwn(ApplicationEvent event, Class<?> type) {

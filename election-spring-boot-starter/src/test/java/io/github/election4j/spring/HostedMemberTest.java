@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
+import io.github.election4j.Role;
 import io.github.election4j.internal.adapter.HostedMember;
 import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.spi.TransportProvider;
@@ -30,12 +31,19 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.CommandLineRunner;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
 /** The example for Spring MVC tests the same order in Tomcat. */
@@ -106,6 +114,79 @@ class HostedMemberTest {
     }
 
     assertEquals(List.of("started", "stopped with the member CLOSED"), server.steps);
+  }
+
+  /**
+   * Has the highest phase. The member does not depend on this bean, as it does on its transport.
+   */
+  record SeparateServer(ObjectProvider<Election> election, List<Role> rolesAtStop)
+      implements SmartLifecycle {
+    @Override
+    public void start() {}
+
+    @Override
+    public void stop() {
+      rolesAtStop.add(election.getObject().status().role());
+    }
+
+    @Override
+    public boolean isRunning() {
+      return rolesAtStop.isEmpty();
+    }
+  }
+
+  @Order(Ordered.HIGHEST_PRECEDENCE)
+  record CloseListener(Runnable action) implements ApplicationListener<ContextClosedEvent> {
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+      action.run();
+    }
+  }
+
+  private static void addListener(String kind, GenericApplicationContext context) {
+    switch (kind) {
+      case "throws" ->
+          context.addApplicationListener(
+              new CloseListener(
+                  () -> {
+                    throw new IllegalStateException("expected by the test");
+                  }));
+      case "removes a bean" -> {
+        context.registerBean("flow", ThreadPoolTaskExecutor.class);
+        context.addApplicationListener(
+            new CloseListener(() -> context.removeBeanDefinition("flow")));
+      }
+      default -> {
+        // The worst executor: it starts no listener while the context closes.
+        SimpleApplicationEventMulticaster multicaster =
+            new SimpleApplicationEventMulticaster(context.getBeanFactory());
+        multicaster.setTaskExecutor(
+            listener -> {
+              if (!context.isClosed()) {
+                listener.run();
+              }
+            });
+        context.getBeanFactory().registerSingleton("applicationEventMulticaster", multicaster);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"throws", "removes a bean", "is asynchronous"})
+  @DisplayName("The member closes before the server stops, whatever a listener of the close does")
+  void listeners(String kind, @TempDir Path folder) {
+    List<Role> rolesAtStop = new CopyOnWriteArrayList<>();
+    new JobApplication(InMemoryTransportProvider.class)
+        .with(
+            context ->
+                context.registerBean(
+                    SeparateServer.class,
+                    () -> new SeparateServer(context.getBeanProvider(Election.class), rolesAtStop)))
+        .with(context -> addListener(kind, context))
+        .run(soleFounder(folder))
+        .close();
+
+    assertEquals(List.of(Role.CLOSED), rolesAtStop);
   }
 
   @Test
