@@ -90,7 +90,7 @@ public @interface LeaderScheduled {
   /**
    * The time zone of {@link #cron}. It must be the same on all members.
    *
-   * @return the id of a zone; by default the zone of the JVM
+   * @return the id of a zone; by default the zone that the JVM has when all beans have been created
    */
   String zone() default "";
 

@@ -23,7 +23,15 @@ import org.springframework.beans.factory.config.EmbeddedValueResolver;
  * change of their schedules waits for the run under way. Thread-safe.
  */
 final class MethodJobs {
-  record Job(String name, ScheduleAttributes attributes, Schedule schedule) {}
+  record Job(String name, ScheduleAttributes attributes) {
+    /**
+     * Computes the schedule anew, because a later bean may set the JVM's default zone before the
+     * job is registered.
+     */
+    Schedule schedule() {
+      return attributes.schedule().orElseThrow();
+    }
+  }
 
   final String beanName;
   final JobMethod method;
@@ -71,16 +79,9 @@ final class MethodJobs {
       String standard =
           beanName + "." + method.method().getName() + (count == 1 ? "" : "#" + count);
       String name = attributes.name().isEmpty() ? standard : attributes.name();
-      attributes
-          .schedule()
-          .ifPresent(
-              schedule ->
-                  jobs.add(
-                      defined.stream()
-                          .filter(
-                              job -> job.name().equals(name) && job.attributes().equals(attributes))
-                          .findAny()
-                          .orElse(new Job(name, attributes, schedule))));
+      if (attributes.schedule().isPresent()) {
+        jobs.add(new Job(name, attributes));
+      }
     }
     defined = List.copyOf(jobs);
   }

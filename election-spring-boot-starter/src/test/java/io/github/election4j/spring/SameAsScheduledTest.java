@@ -23,9 +23,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.actuate.scheduling.ScheduledTasksEndpoint;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -47,6 +50,7 @@ import org.springframework.core.OverridingClassLoader;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -100,6 +104,44 @@ class SameAsScheduledTest {
     @Scheduled(fixedDelay = 3_600_000)
     void poll() {
       user.complete(String.valueOf(USER.get()));
+    }
+  }
+
+  @EnableScheduling
+  static class Twins {
+    @Scheduled(cron = "0 0 2 29 2 *")
+    void everywhere() {}
+
+    @LeaderScheduled(cron = "0 0 2 29 2 *")
+    void onLeader() {}
+  }
+
+  @Test
+  @DisplayName(
+      "A cron job uses the default zone that a later bean sets, as a @Scheduled method does")
+  void zoneOfLaterBean() {
+    TimeZone original = TimeZone.getDefault();
+    TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+    InitializingBean setsZone = () -> TimeZone.setDefault(TimeZone.getTimeZone("Asia/Seoul"));
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Twins.class)
+            .withSchedulingOfBoot()
+            .with(context -> context.registerBean(InitializingBean.class, () -> setsZone))
+            .run()) {
+      Instant ours = application.getBean(Election.class).jobs().getFirst().nextTick().orElseThrow();
+      Instant springs =
+          application
+              .getBean(ScheduledAnnotationBeanPostProcessor.class)
+              .getScheduledTasks()
+              .iterator()
+              .next()
+              .nextExecution();
+
+      assertEquals(2, ours.atZone(ZoneId.of("Asia/Seoul")).getHour());
+      // Spring computes its time from a delay, so that time is not exact.
+      assertEquals(0, Duration.between(ours, springs).toMinutes());
+    } finally {
+      TimeZone.setDefault(original);
     }
   }
 
