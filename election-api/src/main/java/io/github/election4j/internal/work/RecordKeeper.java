@@ -191,7 +191,11 @@ final class RecordKeeper {
     try {
       long identity = members.identityOf(members.self());
       Envelope request = RecordCodec.encode(members.self(), identity, call.request());
-      reply = host.exchange(call.peer(), request);
+      // The transport may be the application's code. thenCompose catches its LinkageError, which
+      // therefore fails only this call.
+      reply =
+          CompletableFuture.completedFuture(request)
+              .thenCompose(envelope -> host.exchange(call.peer(), envelope));
     } catch (LinkageError permanent) {
       throw permanent; // WorkHost.guard fails the member.
     } catch (RuntimeException | Error failure) {

@@ -122,6 +122,9 @@ final class DriverWorkHost implements WorkHost {
       } catch (LinkageError error) {
         String reason = "the library cannot load its code (" + error + "). Restart the process";
         context.executor().executeAsync(() -> context.submit(new Input.Failed(reason)));
+        // The log comes second, because it may lack a class too, and the member must still fail.
+        String text = "The library cannot load its code";
+        log(Level.ERROR, view.current().term(), text, text, Optional.of(error));
       }
     };
   }

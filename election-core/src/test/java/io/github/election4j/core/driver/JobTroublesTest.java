@@ -163,6 +163,23 @@ class JobTroublesTest {
   }
 
   @Test
+  @DisplayName("A LinkageError that fails the member is logged with its stack")
+  void linkageError() {
+    LinkageError error = new NoClassDefFoundError("Missing");
+
+    member
+        .host
+        .guard(
+            () -> {
+              throw error;
+            })
+        .run();
+
+    assertEquals(
+        List.of(error), member.log.stream().flatMap(line -> line.cause().stream()).toList());
+  }
+
+  @Test
   @DisplayName("A schedule function that never returns appears in the health report")
   void functionBlocks() {
     work.schedule("sync", troubledBy(this::waitForPartner), run -> {});

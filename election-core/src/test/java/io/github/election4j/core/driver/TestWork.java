@@ -13,6 +13,7 @@ import io.github.election4j.Role;
 import io.github.election4j.core.app.TestThreads;
 import io.github.election4j.core.driver.context.DriverContext;
 import io.github.election4j.core.driver.context.Eligibility;
+import io.github.election4j.core.driver.context.GroupListener;
 import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.driver.context.SerialExecutor;
 import io.github.election4j.core.machine.Input;
@@ -52,6 +53,7 @@ final class TestWork {
   final PublishedView view;
   final SerialExecutor executor;
   final LeaderWork work;
+  final DriverWorkHost host;
   final AtomicInteger executorTasks = new AtomicInteger();
 
   /** While this is true, no thread for a run can be started. */
@@ -75,7 +77,7 @@ final class TestWork {
             executor,
             ElectionSettings.DEFAULTS,
             threads.log(),
-            DriverParts.ignoringListener(),
+            recordingListener(),
             inputs);
     TaskEligibility eligibility =
         new TaskEligibility(
@@ -83,7 +85,7 @@ final class TestWork {
             new Eligibility(input -> {}, reasons -> {}),
             view::current,
             ElectionSettings.DEFAULTS::timing);
-    DriverWorkHost host =
+    host =
         new DriverWorkHost(
             context, view, unusedTransport(), RecordFile.NONE, 1, eligibility, events, () -> {});
     WorkHost counting =
@@ -92,18 +94,29 @@ final class TestWork {
                 WorkHost.class.getClassLoader(),
                 new Class<?>[] {WorkHost.class},
                 (proxy, method, arguments) -> {
-                  if (method.getName().equals("log") && arguments.length > 1) {
-                    log.add(
-                        new Line(
-                            (WorkHost.Level) arguments[0],
-                            (String) arguments[3],
-                            ((Optional<?>) arguments[4]).map(Throwable.class::cast)));
-                  }
                   executorTasks.addAndGet(method.getName().equals("execute") ? 1 : 0);
                   return method.invoke(host, arguments);
                 });
     work =
         new LeaderWork(counting, new ThreadTaskLauncher(limited(threads.threads())), grace, grace);
+  }
+
+  private GroupListener recordingListener() {
+    GroupListener ignoring = DriverParts.ignoringListener();
+    return (GroupListener)
+        Proxy.newProxyInstance(
+            GroupListener.class.getClassLoader(),
+            new Class<?>[] {GroupListener.class},
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("onWorkLog")) {
+                log.add(
+                    new Line(
+                        (WorkHost.Level) arguments[0],
+                        (String) arguments[3],
+                        ((Optional<?>) arguments[4]).map(Throwable.class::cast)));
+              }
+              return method.invoke(ignoring, arguments);
+            });
   }
 
   private ThreadTaskLauncher.Threads limited(ThreadTaskLauncher.Threads real) {

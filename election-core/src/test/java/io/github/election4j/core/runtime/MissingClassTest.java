@@ -4,13 +4,21 @@
  */
 package io.github.election4j.core.runtime;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.Role;
 import io.github.election4j.Schedule;
+import io.github.election4j.spi.EnvelopeTransport;
+import io.github.election4j.spi.Transport;
+import io.github.election4j.spi.TransportContext;
+import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.testkit.Await;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -22,6 +30,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,6 +112,68 @@ class MissingClassTest {
           .rehearse(false)
           .eligible(false)
           .start();
+    }
+  }
+
+  /** A transport whose {@code exchange} lacks a class until {@code errorsLeft} is used up. */
+  private record FailingExchange(TransportProvider intact, AtomicInteger errorsLeft)
+      implements TransportProvider {
+    @Override
+    public String name() {
+      return "failing";
+    }
+
+    @Override
+    public Transport open(TransportContext context) throws IOException {
+      Transport inner = intact.open(context);
+      InvocationHandler handler =
+          (proxy, method, arguments) -> {
+            if (method.getName().equals("exchange") && errorsLeft.getAndDecrement() > 0) {
+              throw new NoClassDefFoundError("com/example/Client");
+            }
+            try {
+              return method.invoke(inner, arguments);
+            } catch (InvocationTargetException failure) {
+              throw failure.getCause();
+            }
+          };
+      return (Transport)
+          Proxy.newProxyInstance(
+              Transport.class.getClassLoader(), new Class<?>[] {EnvelopeTransport.class}, handler);
+    }
+  }
+
+  @Test
+  @DisplayName("A class of the application's transport fails only that exchange of records")
+  void ofTransport() {
+    AtomicInteger errorsLeft = new AtomicInteger(2);
+    TransportProvider transport = new FailingExchange(new DirectBytes(), errorsLeft);
+    List<Election> members = new ArrayList<>();
+    try {
+      for (String id : List.of("a", "b")) {
+        members.add(
+            Election.builder(id)
+                .member("a", "missing-class-a")
+                .member("b", "missing-class-b")
+                .settings(Clusters.QUICK)
+                .volatileVotes()
+                .rehearse(false)
+                .transport(transport)
+                .start());
+        members.getLast().schedule("job", Schedule.every(Duration.ofMillis(10)), run -> {});
+      }
+      Supplier<List<String>> failures =
+          () -> members.stream().flatMap(member -> member.status().failure().stream()).toList();
+      Await.until(
+          "the job succeeds, or a member fails",
+          () ->
+              members.getFirst().jobs().getFirst().lastSuccess().isPresent()
+                  || !failures.get().isEmpty());
+
+      assertEquals(List.of(), failures.get());
+      assertTrue(errorsLeft.get() < 0);
+    } finally {
+      Election.closeAll(members);
     }
   }
 
