@@ -268,7 +268,7 @@ public final class Wording {
       case Risk.UnlistedMember at ->
           new Caution(
               Caution.Kind.UNLISTED_MEMBER,
-              "The member %s has been missing from %s for longer than replica-staleness. Either the replica list is wrong, or that member belongs to another application and will leave."
+              "The member %s has been missing from %s for longer than replica-staleness. That is harmless if its process has ended. Otherwise the replica list is wrong, or that member belongs to another application and will leave."
                   .formatted(at.address(), list));
       case Risk.UnlistedByLeader at ->
           new Caution(
