@@ -21,6 +21,10 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
+
+    <!-- The tests read the test kit from the class path. They cannot require it, because it has no jar before the phase "package". -->
+    <reads.test.kit>--add-reads=io.github.election4j.docs=ALL-UNNAMED</reads.test.kit>
+    <argLine>${tests.jvm} ${reads.test.kit}</argLine>
   </properties>
 
   <dependencies>
@@ -86,6 +90,11 @@
         <configuration>
           <!-- The incremental check warns that this folder is missing. -->
           <useIncrementalCompilation>false</useIncrementalCompilation>
+          <compilerArgs combine.children="append">
+            <!-- For tests with a descriptor, the plugin itself passes only a module path. -->
+            <arg>--class-path=${project.basedir}/../election-api/target/test-classes</arg>
+            <arg>${reads.test.kit}</arg>
+          </compilerArgs>
         </configuration>
       </plugin>
       <plugin>

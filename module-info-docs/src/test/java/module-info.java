@@ -4,10 +4,7 @@
  */
 
 // A consumer of the library as its users are: it sees the exported packages and nothing else.
-@SuppressWarnings("requires-automatic")
 open module io.github.election4j.docs {
-  // The test kit, which gets this name from its jar.
-  requires election.api;
   requires io.github.election4j;
   // A test reads the sources as the compiler does.
   requires jdk.compiler;
