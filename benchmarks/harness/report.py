@@ -18,6 +18,17 @@ BEGIN, END = '<!-- written by benchmarks/run, {} -->\n', '<!-- end of what bench
 PAGE_WIDTH = 140
 BUSY = 0.1
 PARTS, STEADINESS = 'parts.json', 'steadiness.json'
+LEGEND = '''| Column | Meaning |
+|---|---|
+| n, failed | The number of measurements, and of attempts that timed out |
+| median, 90%, maximum | Milliseconds until another member reports that it leads; in a cold start, until all members agree |
+| all agree | The median of the milliseconds until all running members agree on the leader |
+| of ours | The row's median, divided by the median in the first row of Election4j |
+| stretched | The number of failovers that began while Election4j had lengthened its timeouts |
+| claims to lead | Milliseconds (median / maximum) from the end of the freeze until the old leader reports that it does not lead |
+| disturbed | How often the old leader's return was followed by another change of the leadership |
+
+'''
 
 
 def table(heads, rows):
@@ -183,7 +194,7 @@ def steadiness_circumstances(runs):
     machines = distinct('{processor}, {cores} processors, JDK {java}'.format(**run['machine']) for run in runs)
     revisions = distinct(run['revision'] for run in runs if run['contestant'] in OURS)
     return (f'{steadiness_method(runs)}{machines}. ' + (f'Election4j at {revisions}. ' if revisions else '')
-            + f'Others used {max(run["neighbours"] for run in runs):.2f} processors at most.\n\n')
+            + f'Other processes used {max(run["neighbours"] for run in runs):.2f} processors at most.\n\n')
 
 
 def steadiness(runs):
@@ -241,9 +252,9 @@ def write(folder):
         text += parts(measured)
     print(text)
     with open(os.path.join(folder, 'tables.md'), 'w') as file:
-        file.write('# Results\n\n' + text)
+        file.write('# Results\n\n' + LEGEND + text)
     if folder == RESULTS and endured:
-        write_into_page(README, BEGIN.format('steadiness'), steadiness_summary(endured), steadiness_method(endured))
+        write_into_page(README, BEGIN.format('steadiness'), steadiness_summary(endured), steadiness_circumstances(endured))
 
 
 def write_comparison(folder, comparison):
