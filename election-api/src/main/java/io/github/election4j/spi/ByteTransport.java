@@ -47,8 +47,11 @@ public interface ByteTransport extends TransportProvider {
    *
    * <p>While calls to an address keep coming, the transport must try to connect at least every half
    * second, however long the address has been down. Otherwise a returning member stays unready, and
-   * a member that has lost its disk can form a second cluster. With gRPC, call {@code
-   * channel.resetConnectBackoff()} first if the channel's state is {@code TRANSIENT_FAILURE}.
+   * a member that has lost its disk can form a second cluster. So limit both the client's back-off
+   * and its connect timeout, because an attempt stays pending if the address drops packets. With
+   * gRPC, build the channel with {@code withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 500)}, and
+   * call {@code channel.resetConnectBackoff()} first if the channel's state is {@code
+   * TRANSIENT_FAILURE}.
    *
    * @param address the receiver's address, as in the list of members. Resolve the address in each
    *     call, because a host name can move to another machine
