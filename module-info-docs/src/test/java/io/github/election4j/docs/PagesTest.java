@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -35,6 +36,23 @@ class PagesTest {
   private static final Path SPRING_TEMPLATE = Path.of("examples", "spring-boot", "pom.xml");
 
   private static final Pattern REVISION = Pattern.compile("<revision>(.*)</revision>");
+  private static final Pattern RELEASE = Pattern.compile("(?m)^## ([\\d.]+) - \\d");
+
+  /** The library's version in a POM, in Gradle's coordinates, or in the README. */
+  private static final Pattern OWN_VERSION =
+      Pattern.compile(
+          "(?:>election-[\\w-]+</artifactId>\\s*<version>|:election-[\\w-]+:|the version"
+              + " `)(\\d[\\w.-]*)");
+
+  /** The passages and lines that {@code .ci/version release} deletes. */
+  private static final Pattern UNTIL_RELEASE =
+      Pattern.compile(
+          "(?m)^(?:<!-- until the first release -->(?s:.*?)<!-- end -->\\R\\R|.*// until the first"
+              + " release$)");
+
+  private static final Pattern UNRELEASED =
+      Pattern.compile("(released|Central) yet|mvn install|mavenLocal|<!-- until");
+
   private static final Pattern ELEMENT =
       Pattern.compile("<(dependency|argLine)>.*?</\\1>", Pattern.DOTALL);
 
@@ -89,10 +107,51 @@ class PagesTest {
     assertTrue(told > 0, "no page has an element of a pom.xml");
   }
 
-  /** Without what differs: the version, if it is that of this build, and the name of the module. */
-  private static String plain(String text) throws IOException {
+  @Test
+  @DisplayName(
+      "The pages and examples name the latest release, or before the first release this build")
+  void versions() throws IOException {
+    List<Path> files = new ArrayList<>(Project.pages());
+    Project.files("pom.xml").stream()
+        .filter(pom -> pom.startsWith(Project.MANUAL))
+        .forEach(files::add);
+    int named = 0;
+    for (Path file : files) {
+      for (MatchResult version : results(OWN_VERSION, Files.readString(file))) {
+        named++;
+        assertEquals(documentedVersion(), version.group(1), file::toString);
+      }
+    }
+    assertTrue(named > 10, "versions: " + named);
+  }
+
+  @Test
+  @DisplayName(
+      "Only the passages that the first release deletes say that the library is unreleased")
+  void unreleased() throws IOException {
+    for (Path page : Project.pages()) {
+      String text = Files.readString(page);
+      String kept = latestRelease().isPresent() ? text : UNTIL_RELEASE.matcher(text).replaceAll("");
+      assertEquals(
+          List.of(),
+          UNRELEASED.matcher(kept).results().map(MatchResult::group).toList(),
+          page::toString);
+    }
+  }
+
+  private static Optional<String> latestRelease() throws IOException {
+    String changelog = Files.readString(Project.ROOT.resolve("CHANGELOG.md"));
+    return RELEASE.matcher(changelog).results().map(heading -> heading.group(1)).findFirst();
+  }
+
+  private static String documentedVersion() throws IOException {
     String root = Files.readString(Project.ROOT.resolve("pom.xml"));
-    return text.replace(results(REVISION, root).getFirst().group(1), "${revision}")
+    return latestRelease().orElse(results(REVISION, root).getFirst().group(1));
+  }
+
+  /** Removes what may differ: the library's version, and the name of the module. */
+  private static String plain(String text) throws IOException {
+    return text.replace(documentedVersion(), "${revision}")
         .replaceAll("<version>\\$\\{.*?}</version>|\\s+", "")
         .replace("your.module", "com.example.app");
   }
