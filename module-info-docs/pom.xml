@@ -21,22 +21,12 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-
-    <!-- The tests read the test kit from the class path. They cannot require it, because it has no jar before the phase "package". -->
-    <reads.test.kit>--add-reads=io.github.election4j.docs=ALL-UNNAMED</reads.test.kit>
-    <argLine>${tests.jvm} ${reads.test.kit}</argLine>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.github.election4j</groupId>
       <artifactId>election-api</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.github.election4j</groupId>
-      <artifactId>election-api</artifactId>
-      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -90,12 +80,24 @@
         <configuration>
           <!-- The incremental check warns that this folder is missing. -->
           <useIncrementalCompilation>false</useIncrementalCompilation>
-          <compilerArgs combine.children="append">
-            <!-- For tests with a descriptor, the plugin itself passes only a module path. -->
-            <arg>--class-path=${project.basedir}/../election-api/target/test-classes</arg>
-            <arg>${reads.test.kit}</arg>
-          </compilerArgs>
         </configuration>
+        <executions>
+          <!-- Compiles FreePorts with the tests. Their module cannot require the test kit, which has no jar before the phase "package". -->
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${basedir}/src/test/java</root>
+                <root>${basedir}/../election-api/src/test/java/io/github/election4j/testkit</root>
+              </compileSourceRoots>
+              <testIncludes>
+                <include>module-info.java</include>
+                <include>io/**/*.java</include>
+                <include>FreePorts.java</include>
+              </testIncludes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -454,8 +454,8 @@ class RecipesTest {
   }
 
   /**
-   * What has no kind is a part of a container. The client of Kubernetes is loaded by name, because
-   * only the profile "thorough" has it.
+   * What has no kind is a part of a container. The client of Kubernetes is on the class path, which
+   * a module does not read: hence by name.
    */
   private static void readAsKubernetes(String text) throws ReflectiveOperationException {
     Matcher named = KIND.matcher(text);
