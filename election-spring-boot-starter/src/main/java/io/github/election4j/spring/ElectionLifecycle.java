@@ -14,6 +14,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
@@ -102,7 +103,7 @@ final class ElectionLifecycle
    */
   private void onHostedClosing() {
     locked(this::onClosing);
-    for (String name : context.getBeanNamesForType(SmartLifecycle.class, false, false)) {
+    for (String name : context.getBeanNamesForType(Lifecycle.class, false, false)) {
       if (!name.equals(BEAN_NAME)) {
         context.getBeanFactory().registerDependentBean(transformedBeanName(name), BEAN_NAME);
       }
@@ -110,9 +111,9 @@ final class ElectionLifecycle
   }
 
   /**
-   * Runs before the application's listeners, because Spring skips the remaining listeners if one
-   * throws. It also runs on the closing thread, because Spring does not wait for an asynchronous
-   * listener.
+   * Runs before any listener that is not {@link PriorityOrdered}, because Spring skips the
+   * remaining listeners if one throws. It also runs on the closing thread, because Spring does not
+   * wait for an asynchronous listener.
    */
   private final class FirstCloseListener
       implements ApplicationListener<ContextClosedEvent>, PriorityOrdered {

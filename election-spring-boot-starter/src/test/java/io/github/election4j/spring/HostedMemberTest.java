@@ -38,6 +38,8 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.Phased;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
@@ -120,7 +122,12 @@ class HostedMemberTest {
    * Has the highest phase. The member does not depend on this bean, as it does on its transport.
    */
   record SeparateServer(ObjectProvider<Election> election, List<Role> rolesAtStop)
-      implements SmartLifecycle {
+      implements Lifecycle, Phased {
+    @Override
+    public int getPhase() {
+      return SmartLifecycle.DEFAULT_PHASE;
+    }
+
     @Override
     public void start() {}
 
@@ -173,7 +180,9 @@ class HostedMemberTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"throws", "removes a bean", "is asynchronous"})
-  @DisplayName("The member closes before the server stops, whatever a listener of the close does")
+  @DisplayName(
+      "The member closes before the server stops, even if a listener of the close throws, removes a"
+          + " bean or is asynchronous")
   void listeners(String kind, @TempDir Path folder) {
     List<Role> rolesAtStop = new CopyOnWriteArrayList<>();
     new JobApplication(InMemoryTransportProvider.class)
