@@ -61,7 +61,7 @@ public final class BootstrapMessages {
 
   /** Returns the remedy for a voter that runs with another state directory than its own. */
   public static String otherDiskAdvice(String id, String address) {
-    return "Attach the original disk (never a backup), or run 'election members replace %1$s %1$s=%2$s' on the leader's machine. There can be a leader only while most voters have their disks"
+    return "Attach the original disk (never a backup), or run 'election members replace %1$s %1$s=%2$s' on the leader's machine if a majority of the disks is left"
         .formatted(id, address);
   }
 
