@@ -1,5 +1,6 @@
 """Checks the commands of benchmarks/run in the pages, without measuring anything."""
 
+import os
 import re
 import runpy
 import shlex
@@ -24,4 +25,5 @@ class CommandsTest(unittest.TestCase):
 
 
 if __name__ == '__main__':
+    os.chdir(CHECKOUT)  # the commands have relative paths
     unittest.main()
