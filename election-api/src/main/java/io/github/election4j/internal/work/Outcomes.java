@@ -257,8 +257,8 @@ final class Outcomes {
       String overlap =
           run.hasOutlastedLease()
               ? ". The run ended after its lease, so it may have overlapped the next leader's work."
-                  + " To make that harmless, check isValid() before each step, and use the term"
-                  + " as a fencing token"
+                  + " To make that harmless, use the term as a fencing token. A scheduled job"
+                  + " should also check ScheduledRun.isValid() before each step, and throw if false"
               : "";
       String threw = thrown.map(cause -> ". It threw " + cause).orElse("");
       String text = cut.getMessage() + advice + overlap + threw;

@@ -223,7 +223,9 @@ class JobTroublesTest {
     member.executor.execute(finish::release);
 
     Await.until("it has ended", () -> !work.isAnyRunning());
-    for (String part : List.of("overlap", "isValid()", "fencing token")) {
+    // A call of runJobIfLeader gets the same warning. It would give up at each hand-over if it
+    // followed advice to check its own isValid(), so the advice must name ScheduledRun.
+    for (String part : List.of("overlap", "fencing token", "ScheduledRun.isValid()", "throw")) {
       assertTrue(warningOfInterrupt().contains(part), this::warningOfInterrupt);
     }
   }
