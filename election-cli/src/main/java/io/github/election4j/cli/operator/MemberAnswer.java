@@ -193,7 +193,7 @@ record MemberAnswer(
             .map(Member::address)
             .filter(known -> !known.isEmpty())
             .orElse(member.address());
-    return "has no vote: its state directory is not the one that the cluster has on record; attach the original disk (never a backup or copy), or run on the leader's machine: election members replace %1$s %1$s=%2$s"
+    return "has no vote: its state directory is not the one that the cluster has on record; attach the original disk (never a backup or copy), or, if a majority of the disks is left, run on the leader's machine: election members replace %1$s %1$s=%2$s"
         .formatted(member.id(), address);
   }
 
