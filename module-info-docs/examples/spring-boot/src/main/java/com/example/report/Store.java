@@ -11,7 +11,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Stands for your database. An old leader's run can continue beside the next leader's, so begin
- * each real transaction with the fence of the manual's page "Database jobs in Spring".
+ * each real transaction with the fence of the manual's page "Database jobs in Spring". A job gets
+ * the term for that fence from a {@code ScheduledRun} parameter.
  */
 @Component
 class Store {

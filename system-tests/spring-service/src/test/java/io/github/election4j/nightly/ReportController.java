@@ -38,7 +38,8 @@ class ReportController {
     for (int part : writer.parts()) {
       // Unlike a ScheduledRun, a Leadership is not valid while a hand-over waits for the job.
       // Both methods return false once the lease has ended.
-      if (!job.isHandingOver() && !job.isValid()) {
+      boolean mayContinue = job.isHandingOver() || job.isValid();
+      if (!mayContinue) {
         throw new InterruptedException("The leadership has ended");
       }
       writer.write(day, part, job.term());
