@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,14 +46,19 @@ final class Format {
     System.exit(exit);
   }
 
-  /** All but those that the build has made. */
-  private static List<String> sources(Path root) throws IOException {
-    try (Stream<Path> files = Files.walk(root)) {
-      return files
-          .map(Path::toString)
-          .filter(file -> file.endsWith(".java") && !file.contains("/target/"))
-          .sorted()
-          .toList();
+  /** Does not enter {@code target} folders, because CI's build changes them during the check. */
+  private static List<String> sources(Path folder) throws IOException {
+    List<String> sources = new ArrayList<>();
+    try (Stream<Path> entries = Files.list(folder)) {
+      for (Path entry : entries.sorted().toList()) {
+        if (entry.toString().endsWith(".java")) {
+          sources.add(entry.toString());
+        } else if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+            && !entry.endsWith("target")) {
+          sources.addAll(sources(entry));
+        }
+      }
     }
+    return sources;
   }
 }
