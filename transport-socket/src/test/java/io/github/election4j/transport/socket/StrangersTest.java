@@ -76,10 +76,15 @@ class StrangersTest {
 
   /** One was turned away for this, and nobody for anything else. */
   private static void expectFault(Node node, ProtocolException.Fault fault) throws Exception {
+    // The fault's counter rises after the total, so waiting for the total is not enough.
+    String prefix = "connections-turned-away-";
+    Await.until(
+        fault + " is counted",
+        () -> node.provider.rejections().counters().get(prefix + fault.counter()) > 0);
     expectTurnedAway(node, 1);
     Map<String, Long> counts = node.provider.rejections().counters();
     for (ProtocolException.Fault each : ProtocolException.Fault.values()) {
-      String counter = "connections-turned-away-" + each.counter();
+      String counter = prefix + each.counter();
       assertEquals(each == fault ? 1 : 0, counts.get(counter), counter);
     }
   }
