@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.Manual;
 import io.github.election4j.cli.testkit.Shell;
+import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.testkit.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,7 +159,7 @@ class RecipesProcessTest {
       String here = here(line);
       if (here.startsWith("election run ")) {
         List<String> words = new ArrayList<>(List.of(here.split("\\s+")));
-        words.addAll(ElectionImage.SLOW_TIMING);
+        words.addAll(StallProof.OPTIONS);
         members.add(ElectionImage.start(words.stream().skip(1).toArray(String[]::new)));
       } else {
         shell.run("until { %s; }; do sleep 0.5; done".formatted(here));

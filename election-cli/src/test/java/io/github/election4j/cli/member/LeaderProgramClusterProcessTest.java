@@ -13,6 +13,7 @@ import io.github.election4j.cli.cluster.LocalCluster;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.Processes;
+import io.github.election4j.cli.testkit.StallProof;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,13 +48,6 @@ class LeaderProgramClusterProcessTest {
    */
   private static final Duration GLANCE = Duration.ofMillis(20);
 
-  /**
-   * Timeouts that are long enough for a busy machine, but short enough for a test that waits for a
-   * lease to expire.
-   */
-  private static final List<String> TIMING =
-      List.of("--heartbeat", "100ms", "--election-timeout", "1500ms..2s", "--lease", "1500ms");
-
   @TempDir private Path folder;
   private final List<EventLine> events = new ArrayList<>();
   private final Map<String, Process> processes = new HashMap<>();
@@ -76,7 +70,7 @@ class LeaderProgramClusterProcessTest {
 
   private List<String> launcher(List<String> arguments) {
     List<String> words = ElectionImage.words(arguments);
-    words.addAll(TIMING);
+    words.addAll(StallProof.OPTIONS);
     String script = "echo $ELECTION_ID $ELECTION_TERM $$ >> " + notebook() + "; exec sleep 1000";
     words.addAll(List.of("--", "sh", "-c", script));
     return words;

@@ -36,7 +36,10 @@ public final class ElectionImage implements AutoCloseable {
    */
   public static final long TIMEOUT_SECONDS = 60;
 
-  /** Timing options that let a leader keep its lease on a busy machine. */
+  /**
+   * Timing options that let a busy machine elect a leader. A pause of one second still ends the
+   * lease, so a test that requires a stable leader must use {@link StallProof#OPTIONS}.
+   */
   public static final List<String> SLOW_TIMING =
       List.of("--heartbeat", "200ms", "--election-timeout", "1s..2s", "--lease", "1s");
 

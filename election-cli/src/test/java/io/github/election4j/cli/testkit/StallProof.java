@@ -9,11 +9,11 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.testkit.Await;
 import java.time.Duration;
+import java.util.List;
 
 /**
- * Creates builders for members that run in this JVM and keep their leader even if the machine
- * pauses for 2 s. The members use sockets, and skip the JVM warm-up, which uses a second of
- * processor time.
+ * Configures members that keep their leader even if the machine pauses for 2 s. The builders'
+ * members use sockets, and skip the JVM warm-up, which uses a second of processor time.
  */
 public final class StallProof {
 
@@ -28,6 +28,10 @@ public final class StallProof {
           Duration.ofSeconds(6),
           Duration.ofSeconds(7),
           Duration.ofSeconds(6));
+
+  /** {@link #TIMING} as options of {@code election run}. */
+  public static final List<String> OPTIONS =
+      List.of("--heartbeat", "200ms", "--election-timeout", "6s..7s", "--lease", "6s");
 
   private StallProof() {}
 
