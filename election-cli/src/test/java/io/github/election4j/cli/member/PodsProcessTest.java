@@ -12,6 +12,7 @@ import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.ElectionImage.Result;
 import io.github.election4j.cli.testkit.PodApi;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,6 +64,16 @@ class PodsProcessTest {
     }
   }
 
+  /** Repeats the command until it succeeds, because a leader refuses it while not yet active. */
+  private void transferTo(String pod) throws Exception {
+    long start = System.nanoTime();
+    Result transfer;
+    do {
+      transfer = runIn(1, "transfer --to " + pod);
+    } while (transfer.status() == 1 && System.nanoTime() - start < Await.TIMEOUT.toNanos());
+    assertEquals(0, transfer.status(), transfer::toString);
+  }
+
   private static long awaitLeadership(ElectionImage replica) throws Exception {
     return EventLine.fromJson(replica.awaitLine(line -> line.contains("leadership-gained"))).term();
   }
@@ -78,8 +89,7 @@ class PodsProcessTest {
     for (ElectionImage replica : replicas) {
       replica.awaitLine(line -> line.contains("leader-elected"));
     }
-    Result transfer = runIn(1, "transfer --to report-2");
-    assertEquals(0, transfer.status(), transfer::toString);
+    transferTo("report-2");
     long term = awaitLeadership(replicas.get(1));
 
     String status = String.join("\n", runIn(1, "status --timeout 10s").output());

@@ -101,7 +101,8 @@ class OperatorTest {
           0,
           run("transfer", "--to", next.status().memberId(), "--member", "b=" + other),
           this::messages);
-      assertTrue(next.isLeader());
+      // The command returns when the successor is elected, which can be before it is active.
+      Await.until("the successor is active", next::isLeader);
     }
   }
 
