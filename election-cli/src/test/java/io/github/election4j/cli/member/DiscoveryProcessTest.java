@@ -47,6 +47,18 @@ class DiscoveryProcessTest {
     port = FreePorts.next();
   }
 
+  /**
+   * Overrides the image's security properties, which take precedence over {@code
+   * sun.net.inetaddr.*}. A lookup in a hosts file fails if a timeout interrupts it, and with that
+   * failure in the cache, a member could not listen on its own host name.
+   */
+  @BeforeEach
+  void disableDnsCache() throws IOException {
+    Files.write(
+        folder.resolve("security"),
+        List.of("networkaddress.cache.ttl=0", "networkaddress.cache.negative.ttl=0"));
+  }
+
   @AfterEach
   void end() {
     processes.forEach(ElectionImage::close);
@@ -75,8 +87,7 @@ class DiscoveryProcessTest {
             new ProcessBuilder(
                 ElectionImage.image().resolve("bin/java").toString(),
                 "-Djdk.net.hosts.file=" + folder.resolve("hosts"),
-                "-Dsun.net.inetaddr.ttl=0",
-                "-Dsun.net.inetaddr.negative.ttl=0",
+                "-Djava.security.properties=" + folder.resolve("security"),
                 "-m",
                 "io.github.election4j.cli/io.github.election4j.cli.Main",
                 "run",

@@ -95,8 +95,6 @@ final class Cluster implements AutoCloseable {
     Path hostsFile = Files.write(directory.resolve("hosts-" + host), network.hostsFile(host));
     List<String> arguments = new ArrayList<>();
     arguments.add("-Djdk.net.hosts.file=" + hostsFile);
-    // A look-up that times out on a busy machine must not make the name unknown for the next one.
-    arguments.add("-Dsun.net.inetaddr.negative.ttl=0");
     arguments.addAll(List.of("-cp", hosts.get(host).classPath(), MemberMain.class.getName()));
     arguments.addAll(List.of(topology.format(), directory.resolve(member.id()).toString()));
     arguments.add(hosts.get(host).stretching().name());

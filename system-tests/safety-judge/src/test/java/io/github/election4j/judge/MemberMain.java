@@ -16,6 +16,7 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.Security;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,6 +50,8 @@ final class MemberMain {
    * address, [founders].
    */
   public static void main(String[] args) {
+    // A look-up that times out on a busy machine must not make the name unknown for the next one.
+    Security.setProperty("networkaddress.cache.negative.ttl", "0");
     try {
       Path directory = Path.of(args[1]);
       MemberMain member =
