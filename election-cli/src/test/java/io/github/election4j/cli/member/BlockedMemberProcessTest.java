@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dblocked.scale=1 -Dblocked.seconds=60} to test the unscaled timeouts.
  */
 @DisplayName("Members whose task, listener, virtual threads, log and output are blocked")
-@Tag("thorough")
+@Tag("real-time")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class BlockedMemberProcessTest {
 

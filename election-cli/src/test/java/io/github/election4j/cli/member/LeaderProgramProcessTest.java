@@ -146,6 +146,7 @@ class LeaderProgramProcessTest {
       "On SIGTERM or SIGINT, election run terminates the supervised program, forcibly if necessary,"
           + " before exiting")
   @ResourceLock("processors")
+  @Tag("real-time") // The program must be gone within KILL_TIMEOUT after the grace period.
   void endsWithTheMember(String signal, String trap) throws Exception {
     String script = trap + "echo pid $$; while :; do sleep 1; done";
     try (ElectionImage election = start(script, "--grace", "200ms")) {

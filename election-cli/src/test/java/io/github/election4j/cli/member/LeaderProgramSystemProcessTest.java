@@ -165,7 +165,8 @@ class LeaderProgramSystemProcessTest {
     // not root.
     String sleep = privileged("sleep", rights);
     List<String> member = member("state");
-    member.addAll(List.of("--grace", "1s", "--json", "--", "sh", "-c"));
+    // With a short grace period, a machine stall would make the member report the child as stuck.
+    member.addAll(List.of("--grace", "30s", "--json", "--", "sh", "-c"));
     member.add(sleep + " 1001 & exec sleep 1001");
     ElectionImage.Result result = hidden("", member);
     assertEquals(0, result.status(), result.messages()::toString);
@@ -192,6 +193,7 @@ class LeaderProgramSystemProcessTest {
   @DisplayName(
       "With a cgroup, election run terminates the supervised program's child process even if"
           + " the child has switched to another user")
+  @Tag("real-time") // The child must be gone within KILL_TIMEOUT after the grace period.
   void endsForeignChild() throws Exception {
     requireNamespaces();
     ElectionImage.Result result = hidden(DELEGATION, memberWithForeignChild());

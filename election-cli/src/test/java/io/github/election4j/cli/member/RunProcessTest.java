@@ -65,6 +65,7 @@ class RunProcessTest {
       "On SIGTERM or SIGINT, election run gives up the leadership, prints the stopped event and"
           + " exits with status 0")
   @ResourceLock("processors")
+  @Tag("real-time") // The member logs a second line unless it is elected within 2 s.
   void endsOnASignal(String signal) throws Exception {
     // With short timeouts, a busy machine would cause additional log messages.
     arguments.addAll(ElectionImage.SLOW_TIMING);
