@@ -36,9 +36,19 @@ public final class Programs {
     return process.exitValue();
   }
 
+  /**
+   * Sends a signal. For {@code STOP}, also waits until the process has stopped, because its threads
+   * can still run after {@code kill} has exited, and commit a transaction that should stay open.
+   */
   public static void signal(Process process, String signal) throws IOException {
     List<String> kill = List.of("sh", "-c", "kill -" + signal + " " + process.pid());
     assertEquals(0, exitStatus(new ProcessBuilder(kill).start()), kill::toString);
+    if (signal.equals("STOP")) {
+      // Linux tells all other threads to stop before the first thread gets the state T.
+      Path status = Path.of("/proc/" + process.pid() + "/status");
+      Await.until(
+          "process " + process.pid() + " has stopped", () -> read(status).contains("State:\tT"));
+    }
   }
 
   public static String read(Path log) {
