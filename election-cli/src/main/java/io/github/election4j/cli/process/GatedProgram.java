@@ -40,14 +40,12 @@ public final class GatedProgram {
       IFS= read -r line || exit 127
       unset line
       exec %d<&0 </dev/null
-      command -v setsid >/dev/null 2>&1 && exec setsid "$@"
       exec "$@"
       """
           .formatted(InheritedPipe.DESCRIPTOR);
 
   private static final int MAX_LINE_BYTES = 65_536;
   private static final Duration OUTPUT_TIMEOUT = Duration.ofMillis(100);
-  private static final String DEFAULT_PATH = "/usr/bin:/bin";
 
   /**
    * Matches the names of environment variables that every shell passes on to its children. dash and
@@ -85,10 +83,10 @@ public final class GatedProgram {
   static GatedProgram start(ProcessBuilder builder, HostSystem host) throws IOException {
     Optional<Path> sh = host.shell("sh");
     if (sh.isPresent()) {
-      requireProgram(builder.command().get(0), builder.environment());
+      requireProgram(builder.command().get(0));
       List<String> words = new ArrayList<>(shell(sh.get(), host, builder.environment()));
       words.addAll(List.of("-c", SCRIPT, "sh"));
-      words.addAll(builder.command());
+      words.addAll(host.inNewSession(builder.command()));
       builder.command(words);
     } else if (host == HostSystem.WINDOWS) {
       // Without this property, ProcessBuilder may refuse a quoted argument that contains a quote.
@@ -103,12 +101,9 @@ public final class GatedProgram {
    * Throws if the program is missing or not executable. Without this check, the shell's exit status
    * would be the only indication of the problem.
    */
-  private static void requireProgram(String program, Map<String, String> environment)
-      throws IOException {
-    String path = program.contains("/") ? "" : environment.getOrDefault("PATH", DEFAULT_PATH);
+  private static void requireProgram(String program) throws IOException {
     String why = "No such file or directory";
-    for (String folder : path.split(":", -1)) {
-      File file = program.contains("/") ? new File(program) : new File(folder, program);
+    for (File file : HostSystem.candidates(program)) {
       if (file.isFile() && file.canExecute()) {
         return;
       }

@@ -166,7 +166,7 @@ public final class LeaderProgram implements AutoCloseable {
 
   private Process start(List<String> words) throws IOException {
     try {
-      return new ProcessBuilder(words)
+      return new ProcessBuilder(HostSystem.CURRENT.inNewSession(words))
           .redirectOutput(ProcessBuilder.Redirect.INHERIT)
           .redirectError(ProcessBuilder.Redirect.INHERIT)
           .start();

@@ -54,8 +54,9 @@ public final class Supervision {
   private static final long STUCK_POLL_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * How long the supervisor waits for the member after a termination signal. The member usually
-   * receives the same signal and stops the supervisor before this timeout expires.
+   * How long the supervisor waits for the member after a termination signal. A process manager that
+   * signals the supervisor usually signals the member too, and the member then stops the supervisor
+   * before this timeout expires.
    */
   private static final Duration EXIT_TIMEOUT_AFTER_SIGNAL = Duration.ofSeconds(5);
 
@@ -303,8 +304,9 @@ public final class Supervision {
   }
 
   /**
-   * Terminates the programs before the supervisor exits on a signal. The signal may have been sent
-   * to every process in the terminal, as with Ctrl-C.
+   * Terminates the programs before the supervisor exits on a signal. By default, systemd sends
+   * SIGTERM to every process of a service. Ctrl-C reaches the supervisor only on a system without
+   * {@code setsid}.
    */
   private static void endAfterSignal(Map<String, Supervision> groups, Thread main) {
     groups.values().forEach(group -> group.on(SupervisorMessage.of(Kind.SIGNALLED)));

@@ -14,12 +14,14 @@ import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.Processes;
 import io.github.election4j.cli.testkit.StallProof;
+import io.github.election4j.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -35,6 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A supervised program in a cluster of three members")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
@@ -71,7 +76,11 @@ class LeaderProgramClusterProcessTest {
   private List<String> launcher(List<String> arguments) {
     List<String> words = ElectionImage.words(arguments);
     words.addAll(StallProof.OPTIONS);
-    String script = "echo $ELECTION_ID $ELECTION_TERM $$ >> " + notebook() + "; exec sleep 1000";
+    // Like a job of an interactive shell, each member leads its own process group.
+    words.addFirst("setsid");
+    String script =
+        "echo $ELECTION_ID $ELECTION_TERM $$ >> %s; while echo $ELECTION_ID >> %s; do sleep 0.05; done"
+            .formatted(notebook(), work());
     words.addAll(List.of("--", "sh", "-c", script));
     return words;
   }
@@ -124,6 +133,33 @@ class LeaderProgramClusterProcessTest {
     } finally {
       ElectionImage.signal("CONT", pid);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"KILL", "STOP"})
+  @Tag("thorough")
+  @DisplayName(
+      "After the leader's whole process group is killed or paused, only the next leader's program"
+          + " writes")
+  void endsWithItsProcessGroup(String signal) throws Exception {
+    Note old = awaitProgram(cluster.running(), 0);
+    awaitOnlyWriter(old.id());
+    Process member = cluster.release(old.id());
+    try {
+      ElectionImage.signal(signal, -member.pid());
+      awaitOnlyWriter(awaitProgram(cluster.running(), old.term()).id());
+    } finally {
+      member.destroyForcibly();
+    }
+  }
+
+  /** Waits until the program of the member {@code id} has written 20 lines in a row. */
+  private void awaitOnlyWriter(String id) {
+    Supplier<List<String>> latest = () -> lines(work()).reversed().stream().limit(20).toList();
+    Await.until(
+        "only the program of " + id + " writes",
+        () -> latest.get().equals(Collections.nCopies(20, id)),
+        latest);
   }
 
   private Set<String> others(String id) {
@@ -189,13 +225,17 @@ class LeaderProgramClusterProcessTest {
     return folder.resolve("notes");
   }
 
+  private Path work() {
+    return folder.resolve("work");
+  }
+
   private List<Note> notes() {
+    return lines(notebook()).stream().map(LeaderProgramClusterProcessTest::note).toList();
+  }
+
+  private static List<String> lines(Path file) {
     try {
-      return Files.exists(notebook())
-          ? Files.readAllLines(notebook()).stream()
-              .map(LeaderProgramClusterProcessTest::note)
-              .toList()
-          : List.of();
+      return Files.exists(file) ? Files.readAllLines(file) : List.of();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

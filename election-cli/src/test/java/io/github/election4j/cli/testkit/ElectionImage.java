@@ -167,9 +167,13 @@ public final class ElectionImage implements AutoCloseable {
     return line;
   }
 
-  /** Sends a signal with the {@code kill} command, because Java has no method for most signals. */
+  /**
+   * Sends a signal with the {@code kill} command, because Java has no method for most signals. A
+   * negative {@code pid} denotes a process group.
+   */
   public static void signal(String name, long pid) throws Exception {
-    Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid)).inheritIO().start();
+    Process kill =
+        new ProcessBuilder("kill", "-s", name, "--", Long.toString(pid)).inheritIO().start();
     assertEquals(0, kill.waitFor(), "kill -" + name);
   }
 
