@@ -10,7 +10,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -72,20 +71,12 @@ record InheritedPipe(Path proc, Path name, OutputStream end, CompletableFuture<B
   }
 
   /**
-   * Returns the visible processes that hold the read end. The current process is excluded, because
-   * it may use the same descriptor number.
+   * Returns whether {@code process} holds the read end. The current process is excluded, because it
+   * may use the same descriptor number.
    */
-  List<ProcessHandle> holders() {
-    try (Stream<ProcessHandle> all = ProcessHandle.allProcesses()) {
-      return all.filter(process -> !process.equals(ProcessHandle.current()))
-          .filter(this::holds)
-          .toList();
-    }
-  }
-
-  private boolean holds(ProcessHandle process) {
+  boolean isHeldBy(ProcessHandle process) {
     Path descriptor = descriptors(proc, process.pid()).resolve(Integer.toString(DESCRIPTOR));
-    return linkOf(descriptor).equals(Optional.of(name));
+    return !process.equals(ProcessHandle.current()) && linkOf(descriptor).equals(Optional.of(name));
   }
 
   private static Path descriptors(Path proc, long pid) {

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 /**
  * Terminates all of a program's processes. Some processes may be invisible to this JVM, so the
  * program is considered terminated only if all visible processes have exited, the inherited pipe is
- * closed, and the control group is empty. On a system that hides processes, the process group must
- * also be empty. Not thread-safe.
+ * closed, and the control group is empty. The process group must also be empty if the system hides
+ * processes, or if there is neither a pipe nor a control group. Not thread-safe.
  */
 public final class ProgramProcesses {
 
@@ -43,6 +43,10 @@ public final class ProgramProcesses {
    */
   private static final int LISTING_ATTEMPTS = 10;
 
+  // Positions in /proc/PID/stat, counted from the field after the process's name.
+  private static final int STAT_STATE = 0;
+  private static final int STAT_PROCESS_GROUP = 2;
+
   public enum Progress {
     ENDED,
     ENDING,
@@ -63,8 +67,11 @@ public final class ProgramProcesses {
   /** The program's processes that have been found so far. Each check adds newly found processes. */
   private final Set<ProcessHandle> found = new LinkedHashSet<>();
 
+  /** The processes in {@link #found} that have been sent SIGTERM. */
+  private final Set<ProcessHandle> signalled = new LinkedHashSet<>();
+
   private Optional<Long> searchedAtNanos = Optional.empty();
-  private boolean groupTerminated;
+  private boolean groupSignalled;
   private boolean byForce;
 
   /** Whether a process was signalled although its children could not be listed. */
@@ -93,8 +100,8 @@ public final class ProgramProcesses {
   }
 
   /**
-   * Sends SIGTERM to newly found processes, or SIGKILL to all processes once the grace period has
-   * expired.
+   * Sends SIGTERM to the program's processes, or SIGKILL once the grace period has expired. Call
+   * this method repeatedly, until it returns {@code ENDED}.
    *
    * @param forcedForNanos the time since the grace period expired; negative during the grace period
    */
@@ -116,10 +123,10 @@ public final class ProgramProcesses {
     // once the parent has exited.
     Stream<ProcessHandle> roots =
         found.isEmpty() ? processes.apply(program).stream() : List.copyOf(found).stream();
-    roots
-        .flatMap(process -> Stream.concat(Stream.of(process), descendants(process).stream()))
-        .toList()
-        .forEach(this::add);
+    signalAll(
+        roots
+            .filter(ProcessHandle::isAlive)
+            .flatMap(process -> Stream.concat(Stream.of(process), descendants(process).stream())));
     if (!running().isEmpty()) {
       return false;
     }
@@ -127,7 +134,11 @@ public final class ProgramProcesses {
         pipe.map(inherited -> inherited.ended().isDone())
             .orElse((!canHide && !childrenUnknown) || controlGroup.isPresent());
     boolean noneLeft = pipeEnded && controlGroup.map(ControlGroup::isEmpty).orElse(true);
-    if (noneLeft && !canHide) {
+    // A member whose supervisor has died has no pipe. Without a control group, only the process
+    // group reveals the orphans. A program that was started without a shell has no process group
+    // of its own.
+    boolean needsGroup = pipe.isEmpty() && controlGroup.isEmpty() && host.shell("sh").isPresent();
+    if (noneLeft && !canHide && !needsGroup) {
       return true;
     }
     long now = System.nanoTime();
@@ -135,14 +146,37 @@ public final class ProgramProcesses {
       return false;
     }
     searchedAtNanos = Optional.of(now);
-    // Only the error "No such process" proves that the process group is empty. After a permission
-    // error, processes may remain.
-    if (noneLeft && signalGroup("0").contains("No such process")) {
+    boolean foundOrphans = signalAll(orphans());
+    if (!foundOrphans && noneLeft && isGroupEmpty()) {
       return true;
     }
-    pipe.stream().flatMap(inherited -> inherited.holders().stream()).forEach(this::add);
-    signalGroups();
+    if (!foundOrphans || byForce) {
+      signalGroups();
+    }
     return false;
+  }
+
+  /**
+   * Returns whether the process group has no running process, given that {@link #orphans} has just
+   * found none. That search misses hidden processes, and can miss a process that is being forked,
+   * so the usual proof is the error "No such process". But a zombie stays in the group for as long
+   * as nobody reaps it. If no process can be hidden, two searches with a signal to the group
+   * between them are therefore enough.
+   */
+  private boolean isGroupEmpty() {
+    return (groupSignalled && !canHide) || signalGroup("0").contains("No such process");
+  }
+
+  /** Returns the program's visible processes, even if their parent has exited. */
+  private Stream<ProcessHandle> orphans() {
+    List<Long> inControlGroup = controlGroup.map(ControlGroup::processes).orElse(List.of());
+    Optional<String> group = Optional.of(Long.toString(program));
+    return (host == HostSystem.LINUX ? ProcessHandle.allProcesses() : Stream.<ProcessHandle>empty())
+        .filter(
+            process ->
+                inControlGroup.contains(process.pid())
+                    || stat(process, STAT_PROCESS_GROUP).equals(group)
+                    || (pipe.isPresent() && pipe.get().isHeldBy(process)));
   }
 
   private List<ProcessHandle> descendants(ProcessHandle process) {
@@ -157,15 +191,25 @@ public final class ProgramProcesses {
     return List.of();
   }
 
-  private void add(ProcessHandle process) {
-    if (found.add(process)) {
+  /**
+   * Adds {@code listed} to {@link #found}, signals the processes, and returns whether any was new.
+   *
+   * <p>A process that has received SIGTERM may start others in order to clean up, so new processes
+   * get SIGTERM only after all signalled processes have exited. That also delays the signal for a
+   * child that is forked between the listing and the signals, so do no other work between the two.
+   */
+  private boolean signalAll(Stream<ProcessHandle> listed) {
+    boolean cleaningUp = running().stream().anyMatch(signalled::contains);
+    boolean anyNew = found.addAll(listed.toList());
+    for (ProcessHandle process : found) {
       // These calls have no effect on a process that has already exited.
       if (byForce) {
         process.destroyForcibly();
-      } else {
+      } else if (!cleaningUp && signalled.add(process)) {
         process.destroy();
       }
     }
+    return anyNew;
   }
 
   private List<ProcessHandle> running() {
@@ -183,17 +227,17 @@ public final class ProgramProcesses {
   }
 
   /**
-   * Signals the process group and the control group. Called only after the visible processes have
-   * exited, because those processes would otherwise receive the signal twice.
+   * Signals the process group and the control group. During the grace period, call this method only
+   * after the visible processes have exited, because the signal would also stop their clean-up.
    */
   private void signalGroups() {
     if (byForce) {
       signalGroup("KILL");
-    } else if (!groupTerminated) {
-      groupTerminated = true;
+    } else if (!groupSignalled) {
       signalGroup("TERM");
       controlGroup.ifPresent(ControlGroup::terminate);
     }
+    groupSignalled = true;
   }
 
   private String signalGroup(String name) {
@@ -244,25 +288,24 @@ public final class ProgramProcesses {
   private String describe(ProcessHandle process) {
     String user = process.info().user().orElse("unknown");
     String self = ProcessHandle.current().info().user().orElse(user);
+    String state = stat(process, STAT_STATE).map(" (state %s)"::formatted).orElse("");
     String why =
         self.equals(user)
-            ? "still runs after SIGKILL" + state(process).map(" (state %s)"::formatted).orElse("")
+            ? "still runs after SIGKILL" + state
             : "belongs to user '%s', but this member runs as '%s'".formatted(user, self);
     return "process %d %s".formatted(process.pid(), why);
   }
 
-  /**
-   * Returns the process's one-letter state code from {@code /proc}. For example, D means an
-   * uninterruptible wait in the kernel.
-   */
-  private Optional<String> state(ProcessHandle process) {
+  /** Returns a field of {@code /proc/PID/stat}, or empty if that file cannot be read. */
+  private Optional<String> stat(ProcessHandle process, int field) {
     Optional<Path> file = host.proc(process.pid() + "/stat");
     if (file.isEmpty()) {
       return Optional.empty();
     }
     try {
-      String status = Files.readString(file.get());
-      return Optional.of(status.substring(status.lastIndexOf(')') + 2).substring(0, 1));
+      // The kernel truncates the process's name, so the name may not be valid UTF-8.
+      String status = Files.readString(file.get(), StandardCharsets.ISO_8859_1);
+      return Optional.of(status.substring(status.lastIndexOf(')') + 2).split(" ", -1)[field]);
     } catch (IOException | IndexOutOfBoundsException notShown) {
       return Optional.empty();
     }

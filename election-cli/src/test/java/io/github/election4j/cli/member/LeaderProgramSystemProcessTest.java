@@ -204,6 +204,31 @@ class LeaderProgramSystemProcessTest {
     assertPrints(result.output(), "groups: 0");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"sh", "timeout 1000 sh"}) // As PID 1, timeout reaps no orphans.
+  @DisplayName(
+      "If the supervisor is killed, a member without a cgroup terminates an orphan of the program"
+          + " and exits with status 1, even if the orphan remains as a zombie")
+  void endsOrphanWithoutSupervisor(String firstProcess) throws Exception {
+    requireNamespaces();
+    Files.writeString(
+        folder.resolve("test"),
+        """
+        setpriv --reuid=65534 --regid=65534 --clear-groups "$@" &
+        until [ -s supervisor ]; do sleep 0.05; done
+        kill -s KILL $(cat supervisor)
+        wait $!
+        echo "status: $?"
+        echo "running: $(cat /proc/$(cat orphan)/cmdline 2>/dev/null)"
+        """);
+    List<String> member = member("state");
+    member.addAll(List.of("--grace", "30s", "--", "sh", "-c"));
+    member.add("(sleep 1000 & echo $! > orphan); echo $PPID > supervisor; exec sleep 1000");
+    ElectionImage.Result result =
+        inNamespace("cd %s; exec %s ./test \"$@\"".formatted(folder, firstProcess), member);
+    assertEquals(List.of("status: 1", "running: "), result.output(), result.messages()::toString);
+  }
+
   private List<String> memberWithForeignChild() throws Exception {
     String setpriv = privileged("setpriv", "chmod 4755");
     List<String> member = member("state");

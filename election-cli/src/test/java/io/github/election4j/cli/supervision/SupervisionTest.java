@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The supervision of a program")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh, setsid and /proc")
@@ -153,6 +155,46 @@ class SupervisionTest {
     assertEquals(
         new SupervisorMessage(Kind.ENDED_BY_ITSELF, "g", 7, 9, Supervision.ITSELF), next());
     assertTrue(!Processes.isRunning(below()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"exec %s", "%s; :", "(%s &); exec sleep 1000"})
+  @DisplayName(
+      "A command that a SIGTERM handler starts can finish, whether the handler belongs to the"
+          + " program, to its child or to an orphan")
+  void letsCleanUpFinish(String program) throws Exception {
+    Files.writeString(
+        folder.resolve("worker"),
+        """
+        trap 'sleep 0.5 && echo cleaned >> $FOLDER/out; exit' TERM
+        : > $FOLDER/out
+        echo > $FOLDER/ready
+        while :; do sleep 0.1; done
+        """);
+    supervise(TIMEOUT, program.formatted("sh $FOLDER/worker"));
+    startAndEnd();
+    assertEquals("cleaned\n", Files.readString(folder.resolve("out")));
+  }
+
+  @Test
+  @DisplayName(
+      "A process that a SIGTERM handler leaves behind is terminated without waiting for the grace"
+          + " period")
+  void endsWhatCleanUpLeaves() throws Exception {
+    supervise(
+        Duration.ofHours(1),
+        "trap 'trap - TERM; sleep 1000 & echo $! > $FOLDER/below; sleep 0.2; exit' TERM;"
+            + " echo > $FOLDER/ready; while :; do sleep 0.1; done");
+    startAndEnd();
+    assertTrue(!Processes.isRunning(below()));
+  }
+
+  private void startAndEnd() throws InterruptedException {
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
+    started();
+    awaitReady();
+    instruct(new SupervisorMessage(Kind.END, "g", 0, 0, ""));
+    assertEquals(Kind.ENDED, next().kind());
   }
 
   private long below() throws IOException {
