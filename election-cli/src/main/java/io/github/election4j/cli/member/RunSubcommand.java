@@ -218,10 +218,9 @@ public final class RunSubcommand extends Subcommand {
     }
 
     private int status() {
-      int done = EXIT_DONE;
       return failure().isPresent()
           ? EXIT_NOT_DONE
-          : program.map(one -> one.ended().getNow(done)).orElse(done);
+          : program.map(LeaderProgram::exitStatus).orElse(EXIT_DONE);
     }
 
     private void closeAndHalt(CompletableFuture<List<Election>> started) {

@@ -193,6 +193,7 @@ public final class LeaderProgram implements AutoCloseable {
     private volatile long startNanos = System.nanoTime();
     private volatile Optional<ProgramProcesses> processes = Optional.empty();
     private volatile boolean overdue;
+    private volatile boolean stuck;
 
     Run(String group, String id, Election member, Leadership leadership) {
       this.id = id;
@@ -229,12 +230,19 @@ public final class LeaderProgram implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns a future that completes with the exit status for this process when the program has
-   * finished and will not be restarted.
-   */
-  public CompletableFuture<Integer> ended() {
+  /** Returns a future that completes when this process must exit, with {@link #exitStatus}. */
+  public CompletableFuture<?> ended() {
     return ended;
+  }
+
+  /**
+   * Returns the exit status for this process. Ask as late as possible, because a program that was
+   * reported as stuck may still end. For example, freeing gigabytes of memory can take the kernel
+   * longer than {@link ProgramProcesses#KILL_TIMEOUT}.
+   */
+  public int exitStatus() {
+    boolean mayRun = programStuck && !running.isEmpty();
+    return mayRun ? EXIT_PROGRAM_STUCK : ended.getNow(Subcommand.EXIT_DONE);
   }
 
   private void run(
@@ -421,18 +429,20 @@ public final class LeaderProgram implements AutoCloseable {
     if (report.kind() != Kind.TOO_LATE) {
       reports.accept(report);
     }
-    if (report.kind() == Kind.STUCK) {
+    if (report.kind() == Kind.STUCK && run.isPresent()) {
+      run.get().stuck = true;
       // Until this process exits, the member must not win an election, because the old program is
       // still running.
-      run.ifPresent(stuck -> stuck.member.eligible(false));
+      run.get().member.eligible(false);
     }
     if (report.kind() == Kind.STUCK && !programStuck) {
-      // The leadership task does not return in this case, so the lease is not released.
+      // The leadership task does not return until the program has ended, so the lease is not
+      // released.
       programStuck = true;
       terminal.printMessage(
-          "election run: The program cannot be stopped: %s. This member exits without a hand-over. When its lease has expired, another member may lead while the program still runs. Kill the program before you restart this member."
+          "election run: The program cannot be stopped: %s. This member exits. If the program has not ended by then, the exit status is 4, and another member may lead while the program still runs. In that case, kill the program before you restart this member."
               .formatted(report.text()));
-      ended.complete(EXIT_PROGRAM_STUCK);
+      ended.complete(Subcommand.EXIT_NOT_DONE);
     } else if (report.isOver()) {
       run.ifPresent(finished -> finished.over.complete(report));
     }
@@ -441,24 +451,29 @@ public final class LeaderProgram implements AutoCloseable {
   private void onGone() {
     gone = true;
     boolean expected = closed;
-    boolean over = endOrphans(new ArrayList<>(running.values()));
+    List<Run> left = new ArrayList<>(running.values());
+    // This process cannot confirm the end of a run without its process id. Nor can it confirm the
+    // end of a stuck run, because it may not find the process that the supervisor failed to kill.
+    // Such a run stays in "running", and its lease is not released.
+    boolean mayRun = left.removeIf(run -> run.processes.isEmpty() || run.stuck);
     if (!expected) {
       terminal.printMessage(
           "election run: The program's supervisor process has died, so this member exits."
-              + (over ? "" : " The program may still run; find and kill it.")
+              + (mayRun ? " The program may still run; find and kill it." : "")
               + " Restart the member.");
+    }
+    endOrphans(left);
+    if (!expected) {
       ended.complete(Subcommand.EXIT_NOT_DONE);
     }
   }
 
   /**
-   * Terminates the programs whose supervisor has died. Returns false if a program may still be
-   * running, including when the supervisor never reported the program's process id. In that case
-   * the lease is not released.
+   * Terminates the programs whose supervisor has died. A stuck program makes this process exit, and
+   * is polled until then, because its end changes the {@link #exitStatus}.
    */
-  private boolean endOrphans(List<Run> left) {
+  private void endOrphans(List<Run> left) {
     long start = System.nanoTime();
-    boolean over = !left.removeIf(run -> run.processes.isEmpty());
     while (!left.isEmpty()) {
       for (Run run : List.copyOf(left)) {
         ProgramProcesses processes = run.processes.orElseThrow();
@@ -467,15 +482,12 @@ public final class LeaderProgram implements AutoCloseable {
         if (progress == Progress.ENDED) {
           take(run.message(Kind.ENDED, STATUS_OF_KILLED, "the supervisor is gone"));
           left.remove(run);
-        } else if (progress == Progress.STUCK) {
-          over = false;
+        } else if (progress == Progress.STUCK && !run.stuck) {
           take(run.message(Kind.STUCK, 0, processes.describeRest()));
-          left.remove(run);
         }
       }
       LockSupport.parkNanos(Supervision.POLL_NANOS);
     }
-    return over;
   }
 
   /**

@@ -16,11 +16,14 @@ import io.github.election4j.cli.testkit.ListeningSockets;
 import io.github.election4j.cli.testkit.Processes;
 import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -190,6 +193,38 @@ class LeaderProgramProcessTest {
       assertTrue(election.awaitEnd().status() <= 1);
       assertTrue(!Processes.isRunning(pid));
       assertTrue(!Processes.isRunning(supervisor.pid()));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false, 1", "false, false, 4", "false, true, 4"})
+  @DisplayName(
+      "After a program was reported as stuck, election run exits with status 4 unless the"
+          + " supervisor confirms that the program has ended")
+  @ResourceLock("processors")
+  @Tag("real-time") // The report must arrive before the member considers the supervisor hung.
+  void stuck(boolean endsLate, boolean supervisorDies, int status) throws Exception {
+    member.addAll(List.of("--grace", "100ms", "--", "sh", "-c", "echo pid $$; exec sleep 1000"));
+    ProcessBuilder builder = new ProcessBuilder(ElectionImage.words(member));
+    try (ElectionImage election = ElectionImage.start(builder.redirectErrorStream(true))) {
+      long pid = termOf(election.awaitLine(line -> line.startsWith("pid ")));
+      // This JVM holds the program's inherited pipe, as a killed process does until the kernel has
+      // freed its memory.
+      InputStream pipe = Files.newInputStream(Path.of("/proc/" + pid + "/fd/9"));
+      try {
+        ElectionImage.signal("TERM", election.process().pid());
+        election.awaitLine(line -> line.startsWith("election run:"));
+        if (endsLate) {
+          pipe.close();
+        }
+        if (supervisorDies) {
+          election.process().children().forEach(ProcessHandle::destroyForcibly);
+        }
+        assertTrue(election.process().waitFor(ElectionImage.TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        assertEquals(status, election.process().exitValue());
+      } finally {
+        pipe.close();
+      }
     }
   }
 
