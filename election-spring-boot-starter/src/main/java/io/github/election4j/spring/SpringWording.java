@@ -28,9 +28,13 @@ final class SpringWording {
           + "|\\b(?:It threw|ended with|failed:|could not start:) .*"
           + "|(?<![\\w.])(?!io\\.github\\.election4j\\.[A-Z])(?:[a-z]\\w*\\.)+[A-Z][\\w$]*: .*";
 
-  /** A name of several words that is not part of a longer name, and its option of the command. */
+  /**
+   * A setting's name that is not part of a longer name, and its option of the command. "lease" and
+   * "heartbeat" are also ordinary words, so they count only before an equals sign.
+   */
   private static final String NAME =
-      "(?<![\\w.'/-])(?:--)?(the option bind|[a-z]+(?:[A-Z-][a-z]+)+)(?![\\w('-])(?:"
+      "(?<![\\w.'/-])(?:--)?(the option"
+          + " bind|(?:lease|heartbeat)(?==)|[a-z]+(?:[A-Z-][a-z]+)+)(?![\\w('-])(?:"
           + " \\(--[a-z-]+\\))?";
 
   /** Only a match of {@link #NAME} has a group 1. */

@@ -448,6 +448,8 @@ class SameAsScheduledTest {
       value = {
         "Raise closeTimeout|Raise election.close-timeout",
         "set stretchUpTo (--stretch-up-to) to 3 s|set election.stretch-up-to to 3 s",
+        "its lease. Set lease=8s, heartbeat=50ms|its lease. Set election.lease=8s,"
+            + " election.heartbeat=50ms",
         "lower replica-staleness.|lower election.replica-staleness.",
         "Job 'taskGrace' and election.task-grace stay|Job 'taskGrace' and election.task-grace stay",
         "a hand-over calls isValid()|a hand-over calls isValid()",

@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Watches late timers, late replies and slow fsyncs, and warns of those that the times cannot
- * stretch to tolerate. A warning comes at the first excess, and again when it is worse by half. For
- * any thread.
+ * stretch to tolerate. A warning comes at the first excess, and again when it is worse by half. A
+ * pause that has ended a lease always causes a warning. For any thread.
  *
  * <p>A process is slow while it starts, and no timing helps. So a late timer or peer causes a
  * warning only if it was late before, longer ago than a start takes. Writes are rare, so a slow one
@@ -33,6 +33,8 @@ final class LatencyWarnings {
 
   private static final double REPEAT_FACTOR = 1.5;
   private static final String TIMER = "";
+  private static final String PAUSE_CAUSES =
+      "for a busy or paused machine, a CPU limit or long garbage collections";
 
   /** The next delay may be longer: the advice tolerates twice the worst so far. */
   private static final int MARGIN = 2;
@@ -46,6 +48,7 @@ final class LatencyWarnings {
     WRITE
   }
 
+  private final MachineSettings settings;
   private final boolean isFixed;
 
   /** The shortest election timeout at the ceiling, which is also the limit for a write. */
@@ -67,6 +70,7 @@ final class LatencyWarnings {
   private volatile Writes writes = new Writes(0, Duration.ZERO, Duration.ZERO);
 
   LatencyWarnings(MachineSettings settings, LongSupplier clock, MessageSink warning) {
+    this.settings = settings;
     this.clock = clock;
     startedAt = clock.getAsLong();
     this.warning = warning;
@@ -76,17 +80,29 @@ final class LatencyWarnings {
     toleratedNanos = settings.toleratedNanos(longest);
   }
 
-  /**
-   * A pause that has ended a lease counts the first time, because a job that causes pauses moves to
-   * the next leader, and no member may see a second pause.
-   */
-  void onPause(long nanos, boolean lostLease) {
-    boolean counts = lostLease ? nanos > toleratedNanos : isRepeatedExcess(TIMER, nanos);
-    if (counts && isWorse(Figure.TIMER, nanos)) {
-      String what = lostLease ? "This leader paused for about %d ms" : "A timer woke up %d ms late";
-      String causes = "for a busy or paused machine, a CPU limit or long garbage collections";
-      warn("late timer", what.formatted(millis(nanos)), causes, nanos);
+  void onTimerLate(long nanos) {
+    if (isRepeatedExcess(TIMER, nanos) && isWorse(Figure.TIMER, nanos)) {
+      warn(
+          "late timer", "A timer woke up %d ms late".formatted(millis(nanos)), PAUSE_CAUSES, nanos);
     }
+  }
+
+  /**
+   * Advises a longer lease. A higher ceiling would not help, because the lease is stretched only
+   * after a delay. The advice has all four settings, because the builder refuses an election
+   * timeout or a ceiling below the lease, and an unset heartbeat interval would grow with the
+   * lease. The interval stays at the configured {@code heartbeat}, so that members with the old
+   * settings do not time out during a rolling restart.
+   */
+  void onLeaseLostInPause(long nanos, Duration heartbeat) {
+    long leasePerSecond = settings.leaseNanos(TimeUnit.SECONDS.toNanos(1));
+    long wanted = Math.ceilDiv(MARGIN * nanos + heartbeat.toNanos(), leasePerSecond);
+    long lease = Math.min(wanted, MAX_CEILING_SECONDS - 1);
+    long limit = Math.max(lease, TimeUnit.NANOSECONDS.toSeconds(ceilingNanos));
+    warning.accept(
+        "pause of the leader",
+        "This leader paused for about %1$d ms, which ended its lease. Check %2$s. To survive such a pause, set lease=%3$ds, election-timeout=%3$ds..%4$ds, heartbeat=%5$dms and stretch-up-to=%6$ds on all members. A failover then takes %3$d to %4$d s."
+            .formatted(millis(nanos), PAUSE_CAUSES, lease, lease + 1, heartbeat.toMillis(), limit));
   }
 
   void onReplyLate(String peer, long nanos) {

@@ -98,6 +98,7 @@ public final class Monitor implements GroupListener {
   private final LeaderSilence leaderSilence;
   private final Metrics metrics;
   private final LatencyWarnings latency;
+  private final Duration configuredHeartbeat;
   private final HealthCheck health;
   private final SilenceWarnings silenceWarnings;
   private final LeaderChanges leaderChanges;
@@ -135,11 +136,10 @@ public final class Monitor implements GroupListener {
     thresholds =
         new Thresholds(
             machineSettings, new TimesInForce(machineSettings.promiseNanos(), settings.timing()));
+    configuredHeartbeat = settings.timing().heartbeatInterval();
     leaderSilence =
         new LeaderSilence(
-            settings.timing().heartbeatInterval().toNanos(),
-            thresholds::longLeaderSilenceNanos,
-            clock.nanoTime());
+            configuredHeartbeat.toNanos(), thresholds::longLeaderSilenceNanos, clock.nanoTime());
     leaderChanges = new LeaderChanges(() -> self().id(), leaderSilence);
     metrics = new Metrics(clock);
     latency = new LatencyWarnings(machineSettings, clock::nanoTime, this::warn);
@@ -450,7 +450,11 @@ public final class Monitor implements GroupListener {
 
   @Override
   public void onPause(long nanos, boolean lostLease) {
-    latency.onPause(nanos, lostLease);
+    if (lostLease) {
+      latency.onLeaseLostInPause(nanos, configuredHeartbeat);
+    } else {
+      latency.onTimerLate(nanos);
+    }
   }
 
   @Override

@@ -123,7 +123,10 @@ public final class VirtualCluster {
 
   /** Founders with the default settings, which have not started yet. */
   static VirtualCluster of(List<Member> founders, StartOptions options) {
-    ElectionSettings settings = ElectionSettings.DEFAULTS;
+    return of(founders, ElectionSettings.DEFAULTS, options);
+  }
+
+  static VirtualCluster of(List<Member> founders, ElectionSettings settings, StartOptions options) {
     VirtualCluster cluster =
         new VirtualCluster(
             new Setup(

@@ -228,7 +228,7 @@ class VirtualDiagnosisTest {
     leader.resume();
     pass(1);
 
-    assertOneWarning("--stretch-up-to");
+    assertOneWarning("lease=8s");
     assertTrue(
         leader.warnings.getFirst().matches("This leader paused for about (29|30)\\d\\d ms.*"),
         leader.warnings::toString);

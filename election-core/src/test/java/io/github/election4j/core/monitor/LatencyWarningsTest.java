@@ -33,7 +33,7 @@ class LatencyWarningsTest {
       new LatencyWarnings(FIXED, () -> now, (topic, message) -> warnings.add(message));
 
   private void haveStarted() {
-    assertEquals(Optional.empty(), warned(() -> lateness.onPause(millis(900), false)));
+    assertEquals(Optional.empty(), warned(() -> lateness.onTimerLate(millis(900))));
     assertEquals(Optional.empty(), warned(() -> lateness.onReplyLate("b", millis(900))));
     assertEquals(Optional.empty(), warned(() -> lateness.onReplyLate("c", millis(900))));
     now += LatencyWarnings.START_NANOS + 1;
@@ -53,7 +53,7 @@ class LatencyWarningsTest {
   @DisplayName(
       "A late timer does not cause a warning if the delay is too short to endanger the lease")
   void bearable() {
-    assertEquals(Optional.empty(), warned(() -> lateness.onPause(millis(72), false)));
+    assertEquals(Optional.empty(), warned(() -> lateness.onTimerLate(millis(72))));
   }
 
   @Test
@@ -78,9 +78,8 @@ class LatencyWarningsTest {
             "A timer woke up 90 ms late. A delay above 72 ms can cause a failover. Check for"
                 + " a busy or paused machine, a CPU limit or long garbage collections, "
                 + ADAPT),
-        warned(() -> lateness.onPause(millis(90), false)));
-    assertTrue(
-        warned(() -> lateness.onPause(millis(400), false)).orElseThrow().endsWith("to 2 s."));
+        warned(() -> lateness.onTimerLate(millis(90))));
+    assertTrue(warned(() -> lateness.onTimerLate(millis(400))).orElseThrow().endsWith("to 2 s."));
   }
 
   @Test
@@ -90,7 +89,7 @@ class LatencyWarningsTest {
   void answers() {
     haveStarted();
     assertEquals(Optional.empty(), warned(() -> lateness.onReplyLate("b", millis(72))));
-    assertTrue(warned(() -> lateness.onPause(millis(90), false)).isPresent());
+    assertTrue(warned(() -> lateness.onTimerLate(millis(90))).isPresent());
     assertEquals(
         Optional.of(
             "Member 'b' replied after 90 ms. A delay above 72 ms can cause a failover. Check"
@@ -106,9 +105,9 @@ class LatencyWarningsTest {
           + " grown by 50 percent")
   void onlyWhenWorse() {
     haveStarted();
-    assertTrue(warned(() -> lateness.onPause(millis(100), false)).isPresent());
-    assertEquals(Optional.empty(), warned(() -> lateness.onPause(millis(149), false)));
-    assertTrue(warned(() -> lateness.onPause(millis(150), false)).isPresent());
+    assertTrue(warned(() -> lateness.onTimerLate(millis(100))).isPresent());
+    assertEquals(Optional.empty(), warned(() -> lateness.onTimerLate(millis(149))));
+    assertTrue(warned(() -> lateness.onTimerLate(millis(150))).isPresent());
   }
 
   @Test
@@ -117,11 +116,11 @@ class LatencyWarningsTest {
           + " maximum timeout")
   void atTheCeiling() {
     LatencyWarnings latency = started(FIXED.stretchingUpTo(millis(2_000)));
-    latency.onPause(millis(1_600), false);
+    latency.onTimerLate(millis(1_600));
     now += LatencyWarnings.START_NANOS + 1;
-    assertEquals(Optional.empty(), warned(() -> latency.onPause(millis(1_356), false)));
+    assertEquals(Optional.empty(), warned(() -> latency.onTimerLate(millis(1_356))));
     assertEquals(Optional.empty(), warned(() -> latency.onWriteEnded(millis(2_000))));
-    String warning = warned(() -> latency.onPause(millis(1_600), false)).orElseThrow();
+    String warning = warned(() -> latency.onTimerLate(millis(1_600))).orElseThrow();
     assertTrue(warning.contains("A delay above 1356 ms"), warning);
     assertTrue(
         warning.endsWith("or set stretchUpTo (--stretch-up-to) to 5 s on all members."), warning);
@@ -135,10 +134,9 @@ class LatencyWarningsTest {
     for (long next = 73; next < 20_000; next = next * 3 / 2) {
       long late = millis(next);
       LatencyWarnings fresh = started(FIXED);
-      fresh.onPause(late, false);
+      fresh.onTimerLate(late);
       now += LatencyWarnings.START_NANOS + 1;
-      MachineSettings advice =
-          advised(FIXED, warned(() -> fresh.onPause(late, false)).orElseThrow());
+      MachineSettings advice = advised(FIXED, warned(() -> fresh.onTimerLate(late)).orElseThrow());
       assertTrue(advice.toleratedNanos(advice.maxPromiseNanos()) >= 2 * late, advice::toString);
     }
   }

@@ -1,0 +1,94 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Election;
+import io.github.election4j.ElectionBuilder;
+import io.github.election4j.ElectionException;
+import io.github.election4j.Member;
+import io.github.election4j.spi.StartOptions;
+import io.github.election4j.transport.inmemory.InMemoryNetwork;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("The warning about a pause that has ended a lease")
+class PauseAdviceTest {
+
+  private static final Pattern SETTING = Pattern.compile("([a-z-]+)=([\\w.]*\\w)");
+  private static final List<Member> MEMBERS =
+      Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList();
+
+  @AutoClose private final InMemoryNetwork network = new InMemoryNetwork();
+  private final Map<String, String> properties =
+      new HashMap<>(Map.of("election.id", "a", "election.members", "a=a:1"));
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', 1300",
+    "'', 3000",
+    "stretch-up-to=8s, 3000",
+    "lease=5s election-timeout=5s..6s heartbeat=250ms task-grace=5m, 4500",
+    "lease=5s election-timeout=5s..6s heartbeat=250ms task-grace=5m, 20000",
+    "timing=local stretch-up-to=2s, 300",
+    "timing=local stretch-up-to=2s, 3000",
+    "timing=wide drift=0.25, 3000"
+  })
+  @DisplayName(
+      "The builder accepts the advised settings, and with them the leader survives the same pause")
+  void adviceSurvivesThePause(String settings, long pauseMillis) throws Exception {
+    apply(settings);
+    VirtualCluster before = startCluster();
+    List<String> warnings = pauseLeader(before, pauseMillis).warnings;
+    assertEquals(2, before.leaderships());
+    assertEquals(1, warnings.size(), warnings::toString);
+
+    apply(warnings.getFirst());
+    VirtualCluster after = startCluster();
+    VirtualMember leader = pauseLeader(after, pauseMillis);
+
+    assertTrue(leader.isActive(), properties::toString);
+    assertEquals(1, after.leaderships(), properties::toString);
+    assertEquals(List.of(), leader.warnings);
+  }
+
+  /** Sets each {@code key=value} in the text, and keeps the other properties. */
+  private void apply(String text) {
+    SETTING
+        .matcher(text)
+        .results()
+        .forEach(found -> properties.put("election." + found.group(1), found.group(2)));
+  }
+
+  private VirtualCluster startCluster() throws ElectionException {
+    ElectionBuilder builder = Election.builderFrom(properties, "election");
+    // Only a start checks all settings against each other.
+    builder.volatileVotes().rehearse(false).transport(network.transport()).start().close();
+    StartOptions options = StartOptions.DEFAULTS.withStretchUpTo(builder.stretchUpTo());
+    VirtualCluster cluster = VirtualCluster.of(MEMBERS, builder.settings(), options);
+    cluster.startAll();
+    cluster.pass(Duration.ofMinutes(1));
+    return cluster;
+  }
+
+  private static VirtualMember pauseLeader(VirtualCluster cluster, long millis) {
+    VirtualMember leader = cluster.active().getFirst();
+    leader.pause();
+    cluster.pass(Duration.ofMillis(millis));
+    leader.resume();
+    cluster.pass(Duration.ofSeconds(20));
+    return leader;
+  }
+}
