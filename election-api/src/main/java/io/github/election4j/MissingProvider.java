@@ -19,7 +19,8 @@ record MissingProvider(String artifact, String module, String type) {
 
   private static final String MERGE_SERVICES =
       "if this is a fat jar, build it with merged service files (Maven Shade:"
-          + " ServicesResourceTransformer; Gradle Shadow: mergeServiceFiles())";
+          + " ServicesResourceTransformer; Gradle Shadow: mergeServiceFiles(), and from Shadow 9 on"
+          + " also duplicatesStrategy = DuplicatesStrategy.INCLUDE)";
 
   static final MissingProvider ENGINE =
       new MissingProvider(

@@ -192,6 +192,7 @@ class ProvidersTest {
       Fault fault = onlyFault(builder().transport("socket"));
       assertTrue(fault.rule().contains("no META-INF/services names it"), fault.rule());
       assertTrue(fault.rule().contains("ServicesResourceTransformer"), fault.rule());
+      assertTrue(fault.rule().contains("duplicatesStrategy"), fault.rule());
       assertTrue(onlyFault(builder()).rule().contains("no META-INF/services names it"));
     }
   }

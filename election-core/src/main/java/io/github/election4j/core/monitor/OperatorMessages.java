@@ -334,7 +334,7 @@ public final class OperatorMessages {
       case ElectionEvent.TaskOverrun overrun ->
           log.warning(
               "task overrun",
-              "A task is still running %s after its leadership ended. It can overlap the next leader's work, so use the term as a fencing token. Make it stop when it is interrupted. A scheduled job should check ScheduledRun.isValid() before each step, and throw if false."
+              "A task is still running %s after its leadership ended. It can overlap the next leader's work, so use the term as a fencing token. Make it stop when it is interrupted. A scheduled job should check ScheduledRun.isValid() before each step, and throw if false. If a hand-over must wait for such work, raise task-grace."
                   .formatted(duration(overrun.overrun().toNanos())));
       case ElectionEvent.Warning ignored -> {}
       case ElectionEvent.Stopped last ->

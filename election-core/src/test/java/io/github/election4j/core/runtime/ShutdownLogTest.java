@@ -72,6 +72,7 @@ class ShutdownLogTest {
     assertCount(1, "This member was closed", lines);
     assertCount(1, HAND_OVER, lines);
     assertCount(1, OVERRUN, lines);
+    assertCount(1, "raise task-grace", lines);
     assertCount(1, LEFT_BEHIND, lines);
   }
 
