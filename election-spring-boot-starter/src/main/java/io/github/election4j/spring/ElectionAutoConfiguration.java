@@ -15,6 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -74,9 +75,17 @@ public final class ElectionAutoConfiguration {
     return election;
   }
 
+  /**
+   * The return type hides that the bean is a listener until the bean exists. Spring would otherwise
+   * create it, and the application's transport with it, for the first event of any kind. That fails
+   * if a bean that the transport needs publishes the event while it is being created.
+   */
   @Bean(ElectionLifecycle.BEAN_NAME)
-  ElectionLifecycle electionLifecycle(Election election, ConfigurableApplicationContext context) {
-    ExitOnFailure.watch(election, context);
+  SmartLifecycle electionLifecycle(Election election, ConfigurableApplicationContext context) {
+    // Spring can create this bean again during the close, and a closed member refuses a listener.
+    if (!context.isClosed()) {
+      ExitOnFailure.watch(election, context);
+    }
     return new ElectionLifecycle(election, hosted, context, settings.isEligible());
   }
 

@@ -27,6 +27,7 @@ import org.springframework.beans.factory.config.DestructionAwareBeanPostProcesso
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
@@ -43,8 +44,10 @@ import org.springframework.util.ClassUtils;
  * <p>It holds no lock, because Spring calls it while holding the lock for creating singletons, and
  * it asks Spring for beans in turn.
  */
+@SuppressWarnings("NullAway.Init") // Spring calls setApplicationContext before any other method.
 final class LeaderScheduledProcessor
     implements DestructionAwareBeanPostProcessor,
+        ApplicationContextAware,
         PriorityOrdered,
         SmartLifecycle,
         ApplicationListener<ApplicationEvent>,
@@ -61,8 +64,8 @@ final class LeaderScheduledProcessor
       "org.springframework.cloud.context.environment.EnvironmentChangeEvent";
 
   private final Log log = LogFactory.getLog(LeaderScheduledProcessor.class);
-  private final ApplicationContext context;
-  private final ConfigurableListableBeanFactory beans;
+  private ApplicationContext context;
+  private ConfigurableListableBeanFactory beans;
   private final Map<Class<?>, List<JobMethod>> methodsByType = new ConcurrentHashMap<>();
 
   /** By the name of the bean, which for a scoped bean is that of its proxy. */
@@ -88,9 +91,10 @@ final class LeaderScheduledProcessor
   /** Present while the context is stopped or paused, if the election belongs to this context. */
   private volatile Optional<Pause> pause = Optional.empty();
 
-  LeaderScheduledProcessor(ApplicationContext context, ConfigurableListableBeanFactory beans) {
+  @Override
+  public void setApplicationContext(ApplicationContext context) {
     this.context = context;
-    this.beans = beans;
+    beans = (ConfigurableListableBeanFactory) context.getAutowireCapableBeanFactory();
   }
 
   private List<MethodJobs> all() {
@@ -322,7 +326,7 @@ final class LeaderScheduledProcessor
     }
     if (!hasLocalBean(Election.class)) {
       all().forEach(MethodJobs::cancel);
-    } else if (pause.isEmpty() && !hasLocalBean(ElectionLifecycle.class)) {
+    } else if (pause.isEmpty() && !hasLocalBean(ElectionAutoConfiguration.class)) {
       pause = Optional.of(Pause.begin(runner.join().election()));
     }
   }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.CommandLineRunner;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
@@ -196,6 +198,58 @@ class HostedMemberTest {
         .close();
 
     assertEquals(List.of(Role.CLOSED), rolesAtStop);
+  }
+
+  /** Removes a bean and then looks up others, as Spring Integration does to remove a flow. */
+  record FlowOwner(GenericApplicationContext context, AtomicBoolean removed) implements Lifecycle {
+    @Override
+    public void start() {}
+
+    @Override
+    public void stop() {
+      context.removeBeanDefinition("flow");
+      context.getBeansOfType(Lifecycle.class);
+      removed.set(true);
+    }
+
+    @Override
+    public boolean isRunning() {
+      return !removed.get();
+    }
+  }
+
+  @Test
+  @DisplayName("A bean that stops after the member has closed can remove another bean")
+  void removalInStop(@TempDir Path folder) {
+    AtomicBoolean removed = new AtomicBoolean();
+    new JobApplication(InMemoryTransportProvider.class)
+        .with(context -> context.registerBean("flow", ThreadPoolTaskExecutor.class))
+        .with(
+            context -> context.registerBean(FlowOwner.class, () -> new FlowOwner(context, removed)))
+        .run(soleFounder(folder))
+        .close();
+
+    assertTrue(removed.get());
+  }
+
+  static class PublishingClient {
+    PublishingClient(ApplicationEventPublisher events) {
+      events.publishEvent("created");
+    }
+  }
+
+  @Test
+  @DisplayName("The transport can depend on a bean that publishes an event while it is created")
+  void earlyEvent(@TempDir Path folder) {
+    try (ConfigurableApplicationContext application =
+        new JobApplication(PublishingClient.class)
+            .with(
+                context ->
+                    context.registerBean(
+                        InMemoryTransportProvider.class, bean -> bean.setDependsOn("jobs")))
+            .run(soleFounder(folder))) {
+      Await.until("the member leads", application.getBean(Election.class)::isLeader);
+    }
   }
 
   @Test
