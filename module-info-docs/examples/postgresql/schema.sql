@@ -1,5 +1,5 @@
 -- For each job, the highest term that has written. Terms of replicas, and terms after a recovery, need 64 bits.
-CREATE TABLE fence (job TEXT PRIMARY KEY, term BIGINT NOT NULL);
+CREATE TABLE fence (job VARCHAR(100) PRIMARY KEY, term BIGINT NOT NULL);
 INSERT INTO fence VALUES ('report', 0), ('outbox', 0);
 
 -- All periods before done_until are complete.

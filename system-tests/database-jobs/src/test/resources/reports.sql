@@ -1,4 +1,4 @@
-CREATE TABLE fence (job TEXT PRIMARY KEY, term BIGINT NOT NULL);
+CREATE TABLE fence (job VARCHAR(100) PRIMARY KEY, term BIGINT NOT NULL);
 INSERT INTO fence VALUES ('nightly-report', 0);
 INSERT INTO fence VALUES ('atomic-report', 0), ('batch-report', 0);
 

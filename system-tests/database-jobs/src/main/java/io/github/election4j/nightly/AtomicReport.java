@@ -30,6 +30,7 @@ class AtomicReport {
     fence.acquire(NAME, run.term());
     LocalDate day = LocalDate.ofInstant(run.scheduledTime(), ZoneOffset.UTC);
     lines.deleteByReportAndDay(NAME, day);
+    lines.flush(); // or Hibernate inserts before it deletes
     for (int part : lines.parts()) {
       if (!run.isValid()) {
         throw new InterruptedException("The leadership has ended");

@@ -6,9 +6,9 @@ package io.github.election4j.nightly;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Propagation;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
+@SuppressWarnings("NullAway") // Spring refuses a JdbcTemplate without a DataSource.
 @Component
 class JobFence {
   private final JdbcTemplate jdbc;
@@ -18,8 +18,11 @@ class JobFence {
   }
 
   /** Locks the job's row until the caller's transaction ends. Throws outside a transaction. */
-  @Transactional(propagation = Propagation.MANDATORY)
   public void acquire(String job, long term) {
+    if (!TransactionSynchronizationManager.isActualTransactionActive()
+        || !TransactionSynchronizationManager.hasResource(jdbc.getDataSource())) {
+      throw new IllegalStateException("The fence needs a transaction on its own DataSource");
+    }
     // Without this timeout, a dead machine keeps the lock, and the next leader writes nothing.
     jdbc.execute("SET LOCAL idle_in_transaction_session_timeout = '30s'");
     String raise = "UPDATE fence SET term = ? WHERE job = ? AND term <= ?";

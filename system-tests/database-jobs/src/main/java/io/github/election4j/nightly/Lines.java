@@ -6,12 +6,14 @@ package io.github.election4j.nightly;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.springframework.data.jpa.repository.NativeQuery;
-import org.springframework.data.repository.CrudRepository;
+import java.util.stream.IntStream;
+import org.springframework.data.jpa.repository.JpaRepository;
 
-interface Lines extends CrudRepository<Line, Long> {
-  @NativeQuery("SELECT id FROM part ORDER BY id")
-  List<Integer> parts();
+interface Lines extends JpaRepository<Line, Long> {
+  /** Sends no query, because a query would flush, and so hide a missing flush in a recipe. */
+  default List<Integer> parts() {
+    return IntStream.rangeClosed(1, 100).boxed().toList();
+  }
 
   boolean existsByReportAndDayAndPart(String report, LocalDate day, int part);
 

@@ -150,8 +150,12 @@ class DatabaseJobsTest {
   }
 
   @Test
-  @DisplayName("The rows stay right if a restart of all replicas repeats the finished runs")
+  @DisplayName(
+      "The rows stay right if a restart of all replicas repeats the finished runs, even with a"
+          + " unique key")
   void finishedRuns() throws IOException {
+    database.jdbc.execute(
+        "CREATE UNIQUE INDEX ON line (day, part) WHERE report = '" + AtomicReport.NAME + "'");
     for (int start = 0; start < 2; start++) {
       killReplicas();
       replicas.clear();

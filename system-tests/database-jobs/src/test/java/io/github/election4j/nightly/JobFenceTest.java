@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.github.election4j.examples.postgresql.Server;
 import io.github.election4j.testkit.Await;
+import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -24,12 +25,14 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.support.TransactionTemplate;
 
-@DisplayName("The manual's fence for Spring, with JdbcTemplate's transaction manager")
+@DisplayName("The manual's fence for Spring")
 class JobFenceTest {
   private static final String JOB = NightlyReport.NAME;
 
@@ -41,6 +44,7 @@ class JobFenceTest {
   private final AnnotationConfigApplicationContext context =
       new AnnotationConfigApplicationContext();
 
+  private DataSource source;
   private JobFence fence;
   private TransactionTemplate transactions;
 
@@ -55,10 +59,13 @@ class JobFenceTest {
   @BeforeEach
   void createFence() throws SQLException {
     database = new ReportDatabase(server);
-    DataSource source = new DriverManagerDataSource(database.url);
+    source = new DriverManagerDataSource(database.url);
     JdbcTransactionManager manager = new JdbcTransactionManager(source);
     context.register(Proxies.class);
-    context.registerBean(JdbcTransactionManager.class, () -> manager);
+    // The fence must work although the application's transaction manager has another data source.
+    context.registerBean(
+        JdbcTransactionManager.class,
+        () -> new JdbcTransactionManager(new DriverManagerDataSource(database.url)));
     context.registerBean(JobFence.class, () -> new JobFence(new JdbcTemplate(source)));
     context.refresh();
     fence = context.getBean(JobFence.class);
@@ -88,7 +95,30 @@ class JobFenceTest {
   @Test
   @DisplayName("The fence refuses to run outside a transaction")
   void needsTransaction() {
-    assertThrows(IllegalTransactionStateException.class, () -> fence.acquire(JOB, 7));
+    assertThrows(IllegalStateException.class, () -> fence.acquire(JOB, 7));
+    assertEquals(0, storedTerm());
+  }
+
+  @Test
+  @DisplayName("The fence refuses a transaction on another data source")
+  void otherDataSource() {
+    transactions = new TransactionTemplate(context.getBean(JdbcTransactionManager.class));
+    assertThrows(IllegalStateException.class, () -> acquire(JOB, 7));
+    assertEquals(0, storedTerm());
+  }
+
+  @Test
+  @DisplayName("The fence refuses a JPA transaction whose connection it cannot share")
+  void handMadeFactory() {
+    LocalContainerEntityManagerFactoryBean factory = new LocalContainerEntityManagerFactoryBean();
+    factory.setPackagesToScan(Line.class.getPackageName());
+    factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+    factory.getJpaPropertyMap().put("hibernate.connection.datasource", source);
+    factory.afterPropertiesSet();
+    try (EntityManagerFactory entities = factory.getObject()) {
+      transactions = new TransactionTemplate(new JpaTransactionManager(entities));
+      assertThrows(IllegalStateException.class, () -> acquire(JOB, 7));
+    }
     assertEquals(0, storedTerm());
   }
 

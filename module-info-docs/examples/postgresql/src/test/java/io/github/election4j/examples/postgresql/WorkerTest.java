@@ -51,7 +51,7 @@ class WorkerTest {
 
   private static final String RESET =
       """
-      UPDATE fence SET term = 0;
+      UPDATE fence SET term = 42 WHERE job = 'report';
       """;
 
   @TempDir private static Path serverFolder;
@@ -170,7 +170,7 @@ class WorkerTest {
   @Test
   @DisplayName(
       "The PostgreSQL example cannot write while the fencing table holds a higher term, and"
-          + " catches up once the table is reset")
+          + " catches up without a restart once the table has the leader's term")
   void createdAgain() throws Exception {
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
       trial.database.execute("UPDATE fence SET term = 1099511627776");
@@ -181,7 +181,11 @@ class WorkerTest {
           () -> trial.cluster.output().split("SQLException: The fence refuses term").length > 2);
       assertEquals(0, trial.database.number("SELECT count(*) FROM writes"));
 
-      trial.database.execute(RESET);
+      String refused =
+          trial.cluster.output().split("The fence refuses term ", 2)[1].split(" ", 2)[0];
+      for (String job : List.of("report", "outbox")) {
+        trial.database.execute(RESET.replace("42", refused).replace("report", job));
+      }
       trial.awaitCaughtUp();
 
       assertEquals(List.of(), trial.database.violations(), trial::describe);
