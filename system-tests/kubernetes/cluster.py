@@ -78,10 +78,8 @@ class Cluster:
         self.apply_objects(objects)
 
     def apply_persistent_spring(self):
-        """A blank variable overrides the replica list in the image."""
         objects = manual.objects(self.api, manual.PERSISTENT_SPRING_MANIFEST)
-        container = container_of(objects['StatefulSet'])
-        container.update(image=SPRING_IMAGE, env=container['env'] + [{'name': 'ELECTION_REPLICAS', 'value': ' '}])
+        container_of(objects['StatefulSet'])['image'] = SPRING_IMAGE
         self.apply_objects(objects)
 
     def apply_java_with_tls(self):

@@ -38,9 +38,10 @@ spec:
         config.linkerd.io/skip-inbound-ports: "7400"
         config.linkerd.io/skip-outbound-ports: "7400"
     spec:
-      # Covers the draining of requests and the close. Never set 0: Kubernetes would then start a replacement with the same
-      # id while the old pod may still run. A leader hands over on SIGTERM, so do not add a preStop hook with
-      # `election resign`, which would go to the leader in another pod.
+      # Covers the draining of requests and the close (1.5 times task-grace, by default 22.5 s).
+      # Never set 0: Kubernetes would then start a replacement with the same id while the old pod may still run.
+      # A leader hands over on SIGTERM, so do not add a preStop hook with `election resign`, which would go to the
+      # leader in another pod.
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -62,6 +63,8 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: ELECTION_MEMBERS
               value: report-0=report-0.report:7400,report-1=report-1.report:7400,report-2=report-2.report:7400
+            # A blank value overrides election.replicas in application.properties, which a persistent member refuses.
+            - {name: ELECTION_REPLICAS, value: " "}
             - {name: ELECTION_BIND, value: "0.0.0.0:7400"}
             - {name: ELECTION_STATE, value: /var/lib/report/election}
             # Keeps fencing tokens rising if the cluster is ever created again.
