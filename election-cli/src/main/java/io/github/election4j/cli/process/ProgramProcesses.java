@@ -45,7 +45,7 @@ public final class ProgramProcesses {
 
   // Positions in /proc/PID/stat, counted from the field after the process's name.
   private static final int STAT_STATE = 0;
-  private static final int STAT_PROCESS_GROUP = 2;
+  private static final int STAT_SESSION = 3;
 
   public enum Progress {
     ENDED,
@@ -71,7 +71,7 @@ public final class ProgramProcesses {
   private final Set<ProcessHandle> signalled = new LinkedHashSet<>();
 
   private Optional<Long> searchedAtNanos = Optional.empty();
-  private boolean groupSignalled;
+  private boolean groupTerminated;
   private boolean byForce;
 
   /** Whether a process was signalled although its children could not be listed. */
@@ -160,22 +160,22 @@ public final class ProgramProcesses {
    * Returns whether the process group has no running process, given that {@link #orphans} has just
    * found none. That search misses hidden processes, and can miss a process that is being forked,
    * so the usual proof is the error "No such process". But a zombie stays in the group for as long
-   * as nobody reaps it. If no process can be hidden, two searches with a signal to the group
-   * between them are therefore enough.
+   * as nobody reaps it. If no process can be hidden, a SIGKILL to the group is therefore enough.
    */
   private boolean isGroupEmpty() {
-    return (groupSignalled && !canHide) || signalGroup("0").contains("No such process");
+    boolean kills = byForce && !canHide;
+    return signalGroup(kills ? "KILL" : "0").contains("No such process") || kills;
   }
 
   /** Returns the program's visible processes, even if their parent has exited. */
   private Stream<ProcessHandle> orphans() {
     List<Long> inControlGroup = controlGroup.map(ControlGroup::processes).orElse(List.of());
-    Optional<String> group = Optional.of(Long.toString(program));
+    Optional<String> session = Optional.of(Long.toString(program));
     return (host == HostSystem.LINUX ? ProcessHandle.allProcesses() : Stream.<ProcessHandle>empty())
         .filter(
             process ->
                 inControlGroup.contains(process.pid())
-                    || stat(process, STAT_PROCESS_GROUP).equals(group)
+                    || stat(process, STAT_SESSION).equals(session)
                     || (pipe.isPresent() && pipe.get().isHeldBy(process)));
   }
 
@@ -233,11 +233,11 @@ public final class ProgramProcesses {
   private void signalGroups() {
     if (byForce) {
       signalGroup("KILL");
-    } else if (!groupSignalled) {
+    } else if (!groupTerminated) {
+      groupTerminated = true;
       signalGroup("TERM");
       controlGroup.ifPresent(ControlGroup::terminate);
     }
-    groupSignalled = true;
   }
 
   private String signalGroup(String name) {

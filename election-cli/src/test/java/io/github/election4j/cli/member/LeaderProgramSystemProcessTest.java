@@ -27,6 +27,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A supervised program on unusually configured systems")
@@ -205,28 +206,40 @@ class LeaderProgramSystemProcessTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"sh", "timeout 1000 sh"}) // As PID 1, timeout reaps no orphans.
+  @CsvSource({
+    "sh, while :; do echo >> work; sleep 0.05; done",
+    // As PID 1, timeout reaps no orphans, so a zombie remains.
+    "timeout 1000 sh, while :; do echo >> work; sleep 0.05; done",
+    // timeout moves to a process group of its own.
+    "sh, exec timeout 1000 sh -c \"while :; do echo >> work; sleep 0.05; done\"",
+    // Each process is replaced so soon that a search can miss all of them.
+    "sh, trap \"\" TERM; echo >> work; sh orphan &"
+  })
   @DisplayName(
       "If the supervisor is killed, a member without a cgroup terminates an orphan of the program"
-          + " and exits with status 1, even if the orphan remains as a zombie")
-  void endsOrphanWithoutSupervisor(String firstProcess) throws Exception {
+          + " and exits with status 1")
+  void endsOrphanWithoutSupervisor(String firstProcess, String orphan) throws Exception {
     requireNamespaces();
+    Files.writeString(folder.resolve("orphan"), orphan);
     Files.writeString(
         folder.resolve("test"),
         """
         setpriv --reuid=65534 --regid=65534 --clear-groups "$@" &
-        until [ -s supervisor ]; do sleep 0.05; done
+        until [ -s work ]; do sleep 0.05; done
         kill -s KILL $(cat supervisor)
         wait $!
         echo "status: $?"
-        echo "running: $(cat /proc/$(cat orphan)/cmdline 2>/dev/null)"
+        : > work
+        sleep 0.5
+        echo "later lines: $(wc -l < work)"
         """);
     List<String> member = member("state");
-    member.addAll(List.of("--grace", "30s", "--", "sh", "-c"));
-    member.add("(sleep 1000 & echo $! > orphan); echo $PPID > supervisor; exec sleep 1000");
+    member.addAll(List.of("--grace", "1s", "--", "sh", "-c"));
+    member.add("echo $PPID > supervisor; (sh orphan &); exec sleep 1000");
     ElectionImage.Result result =
         inNamespace("cd %s; exec %s ./test \"$@\"".formatted(folder, firstProcess), member);
-    assertEquals(List.of("status: 1", "running: "), result.output(), result.messages()::toString);
+    assertEquals(
+        List.of("status: 1", "later lines: 0"), result.output(), result.messages()::toString);
   }
 
   private List<String> memberWithForeignChild() throws Exception {
