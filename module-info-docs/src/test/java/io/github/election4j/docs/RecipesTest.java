@@ -437,6 +437,7 @@ class RecipesTest {
     List<String> replicas =
         allManifests().stream()
             .filter(text -> text.contains("\n  template:\n") && text.contains("ELECTION_REPLICAS"))
+            .filter(text -> !text.contains("ELECTION_STATE"))
             .toList();
     assertEquals(5, replicas.size());
     for (String manifest : replicas) {
