@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 record InheritedPipe(Path proc, Path name, OutputStream end, CompletableFuture<Boolean> ended) {
 
   /**
-   * The file descriptor of the read end. This number was chosen because shells can redirect it, and
-   * scripts rarely use it.
+   * The file descriptor of the read end. This is the highest number that every shell can redirect.
+   * A script that reuses it, as with {@code exec 9> lock}, closes the pipe.
    */
   static final int DESCRIPTOR = 9;
 

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * Terminates all of a program's processes. Some processes may be invisible to this JVM, so the
  * program is considered terminated only if all visible processes have exited, the inherited pipe is
  * closed, and the control group is empty. The process group must also be empty if the system hides
- * processes, or if there is neither a pipe nor a control group. Not thread-safe.
+ * processes. Without a control group, the same applies if there is no pipe or the program has
+ * failed. Not thread-safe.
  */
 public final class ProgramProcesses {
 
@@ -71,8 +72,12 @@ public final class ProgramProcesses {
   private final Set<ProcessHandle> signalled = new LinkedHashSet<>();
 
   private Optional<Long> searchedAtNanos = Optional.empty();
+  private boolean searchedWithNoneLeft;
   private boolean groupTerminated;
   private boolean byForce;
+
+  /** Whether the latest call of {@link #orphans} could not list the system's processes. */
+  private boolean searchFailed;
 
   /** Whether a process was signalled although its children could not be listed. */
   private boolean childrenUnknown;
@@ -104,21 +109,25 @@ public final class ProgramProcesses {
    * this method repeatedly, until it returns {@code ENDED}.
    *
    * @param forcedForNanos the time since the grace period expired; negative during the grace period
+   * @param failed whether the program or its supervisor has failed, so that orphans without the
+   *     pipe must be terminated too. Python and Node do not pass the pipe on to their children. A
+   *     hand-over or a successful exit must spare such orphans, because released scripts close the
+   *     pipe in order to keep a background process alive
    */
-  public Progress end(long forcedForNanos) {
+  public Progress end(long forcedForNanos, boolean failed) {
     if (forcedForNanos >= 0) {
       byForce = true;
       found.forEach(ProcessHandle::destroyForcibly);
       controlGroup.ifPresent(ControlGroup::kill);
     }
-    if (haveEnded()) {
+    if (haveEnded(failed)) {
       controlGroup.ifPresent(ControlGroup::delete);
       return Progress.ENDED;
     }
     return forcedForNanos < KILL_TIMEOUT.toNanos() ? Progress.ENDING : Progress.STUCK;
   }
 
-  private boolean haveEnded() {
+  private boolean haveEnded(boolean failed) {
     // List the descendants before signalling them, because a process's children cannot be found
     // once the parent has exited.
     Stream<ProcessHandle> roots =
@@ -134,20 +143,25 @@ public final class ProgramProcesses {
         pipe.map(inherited -> inherited.ended().isDone())
             .orElse((!canHide && !childrenUnknown) || controlGroup.isPresent());
     boolean noneLeft = pipeEnded && controlGroup.map(ControlGroup::isEmpty).orElse(true);
-    // A member whose supervisor has died has no pipe. Without a control group, only the process
-    // group reveals the orphans. A program that was started without a shell has no process group
-    // of its own.
-    boolean needsGroup = pipe.isEmpty() && controlGroup.isEmpty() && host.shell("sh").isPresent();
+    // A member whose supervisor has died has no pipe, and a failed program's orphans may not hold
+    // the pipe. Without a control group, only the process group reveals those orphans. A program
+    // that was started without a shell has no process group of its own.
+    boolean needsGroup =
+        (pipe.isEmpty() || failed) && controlGroup.isEmpty() && host.shell("sh").isPresent();
     if (noneLeft && !canHide && !needsGroup) {
       return true;
     }
     long now = System.nanoTime();
-    if (searchedAtNanos.filter(at -> now - at < SEARCH_INTERVAL_NANOS).isPresent()) {
+    boolean searchedRecently =
+        searchedAtNanos.filter(at -> now - at < SEARCH_INTERVAL_NANOS).isPresent();
+    // The pipe can close just after a search. The hand-over must not then wait for the interval.
+    if (searchedRecently && noneLeft == searchedWithNoneLeft) {
       return false;
     }
     searchedAtNanos = Optional.of(now);
+    searchedWithNoneLeft = noneLeft;
     boolean foundOrphans = signalAll(orphans());
-    if (!foundOrphans && noneLeft && isGroupEmpty()) {
+    if (!foundOrphans && !searchFailed && noneLeft && isGroupEmpty()) {
       return true;
     }
     if (!foundOrphans || byForce) {
@@ -171,12 +185,18 @@ public final class ProgramProcesses {
   private Stream<ProcessHandle> orphans() {
     List<Long> inControlGroup = controlGroup.map(ControlGroup::processes).orElse(List.of());
     Optional<String> session = Optional.of(Long.toString(program));
-    return (host == HostSystem.LINUX ? ProcessHandle.allProcesses() : Stream.<ProcessHandle>empty())
-        .filter(
-            process ->
-                inControlGroup.contains(process.pid())
-                    || stat(process, STAT_SESSION).equals(session)
-                    || (pipe.isPresent() && pipe.get().isHeldBy(process)));
+    Stream<ProcessHandle> all = Stream.empty();
+    try {
+      all = host == HostSystem.LINUX ? ProcessHandle.allProcesses() : all;
+      searchFailed = false;
+    } catch (RuntimeException notListed) {
+      searchFailed = true;
+    }
+    return all.filter(
+        process ->
+            inControlGroup.contains(process.pid())
+                || stat(process, STAT_SESSION).equals(session)
+                || (pipe.isPresent() && pipe.get().isHeldBy(process)));
   }
 
   private List<ProcessHandle> descendants(ProcessHandle process) {
@@ -276,7 +296,7 @@ public final class ProgramProcesses {
       return "its control group %s is not empty after cgroup.kill: processes %s"
           .formatted(controlGroup.get().name(), controlGroup.get().processes());
     }
-    if (childrenUnknown) {
+    if (childrenUnknown || searchFailed) {
       return "the operating system failed to list its child processes, so some may still run";
     }
     return canHide

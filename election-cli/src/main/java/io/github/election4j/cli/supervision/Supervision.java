@@ -238,7 +238,8 @@ public final class Supervision {
     if (run.cause.isEmpty()) {
       return;
     }
-    Progress progress = run.processes.end(System.nanoTime() - run.forceAtNanos);
+    boolean failed = run.cause.equals(ITSELF) && process.exitValue() != 0;
+    Progress progress = run.processes.end(System.nanoTime() - run.forceAtNanos, failed);
     if (progress == Progress.ENDED && !process.isAlive()) {
       running = Optional.empty();
       run.program.awaitOutput();

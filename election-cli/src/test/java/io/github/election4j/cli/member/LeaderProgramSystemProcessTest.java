@@ -242,6 +242,72 @@ class LeaderProgramSystemProcessTest {
         List.of("status: 1", "later lines: 0"), result.output(), result.messages()::toString);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "exit 7, status: 7, orphan: stopped",
+    "kill -s KILL $$, status: 137, orphan: stopped",
+    // Released scripts close descriptor 9 in order to keep a background process alive.
+    "exit 0, status: 0, orphan: working"
+  })
+  @DisplayName(
+      "Without a cgroup, an orphan that lacks descriptor 9 is terminated only if the program fails")
+  void endsOrphanAfterFailure(String ending, String status, String orphan) throws Exception {
+    ElectionImage.Result result = withOrphan(ending, "");
+    assertEquals(List.of(status, orphan), result.output(), result.messages()::toString);
+  }
+
+  @Test
+  @DisplayName(
+      "If the processes cannot be listed after a program has failed, the supervisor repeats the"
+          + " search and then reports the program's exit status")
+  void repeatsFailedSearch() throws Exception {
+    // The signal to the process group shows that the search has failed. The group is then empty,
+    // and only a later search can find the worker, because timeout has its own process group.
+    String witness = "sh -c 'trap \"echo > signalled; exit\" TERM; echo > ready; sleep 1000' &";
+    ElectionImage.Result result =
+        withOrphan(
+            witness + " until [ -e unlisted ]; do sleep 0.05; done; exit 7",
+            """
+            until [ -e ready ]; do sleep 0.05; done
+            chmod 711 /proc
+            echo > unlisted
+            until [ -e signalled ]; do sleep 0.05; done
+            sleep 0.5
+            chmod 555 /proc
+            """);
+    assertEquals(
+        List.of("status: 7", "orphan: stopped"), result.output(), result.messages()::toString);
+  }
+
+  /**
+   * Runs a member without a cgroup, whose program reuses descriptor 9, starts a worker, and then
+   * runs {@code ending}. Root runs the commands {@code meanwhile}. The output is the member's exit
+   * status and the worker's state after that exit.
+   */
+  private ElectionImage.Result withOrphan(String ending, String meanwhile) throws Exception {
+    requireNamespaces();
+    Files.writeString(
+        folder.resolve("program"),
+        """
+        exec 9> lock
+        timeout 1000 sh -c 'while :; do echo >> work; sleep 0.05; done' &
+        until [ -s work ]; do sleep 0.05; done
+        """
+            + ending);
+    List<String> member = member("state");
+    member.addAll(List.of("--grace", "1m", "--", "sh", "program"));
+    String script =
+        """
+        cd %s
+        setpriv --reuid=65534 --regid=65534 --clear-groups "$@" &
+        %s
+        wait $!
+        echo "status: $?"
+        grep -qsx timeout /proc/[0-9]*/comm && echo "orphan: working" || echo "orphan: stopped"
+        """;
+    return inNamespace(script.formatted(folder, meanwhile), member);
+  }
+
   private List<String> memberWithForeignChild() throws Exception {
     String setpriv = privileged("setpriv", "chmod 4755");
     List<String> member = member("state");

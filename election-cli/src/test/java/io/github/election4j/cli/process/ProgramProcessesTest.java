@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.github.election4j.cli.process.ProgramProcesses.Progress;
+import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -16,6 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 @DisplayName("The termination of a supervised program on a system without /proc")
 class ProgramProcessesTest {
@@ -37,16 +41,20 @@ class ProgramProcessesTest {
           HostSystem.WINDOWS,
           pid -> Optional.of(program));
 
+  private Progress end(long forcedForNanos) {
+    return processes.end(forcedForNanos, /* failed= */ false);
+  }
+
   @Test
   @DisplayName(
       "A supervised program is not reported as ended while its process is alive, even if the"
           + " process's command line is unavailable")
   void hiddenCommand() {
     program.killable = false;
-    assertEquals(Progress.ENDING, processes.end(IN_GRACE));
-    assertEquals(Progress.STUCK, processes.end(LONG_AFTER_KILL));
+    assertEquals(Progress.ENDING, end(IN_GRACE));
+    assertEquals(Progress.STUCK, end(LONG_AFTER_KILL));
     program.alive = false;
-    assertEquals(Progress.ENDED, processes.end(LONG_AFTER_KILL));
+    assertEquals(Progress.ENDED, end(LONG_AFTER_KILL));
   }
 
   @Test
@@ -57,7 +65,7 @@ class ProgramProcessesTest {
     FakeProcess child = new FakeProcess();
     program.child = Optional.of(child);
     program.failingListings = 2;
-    assertEquals(Progress.ENDED, processes.end(IN_GRACE));
+    assertEquals(Progress.ENDED, end(IN_GRACE));
     assertFalse(program.alive || child.alive);
   }
 
@@ -67,10 +75,33 @@ class ProgramProcessesTest {
           + " fails")
   void listingAlwaysFails() {
     program.failingListings = Integer.MAX_VALUE;
-    assertEquals(Progress.ENDING, processes.end(IN_GRACE));
+    assertEquals(Progress.ENDING, end(IN_GRACE));
     assertFalse(program.alive);
-    assertEquals(Progress.STUCK, processes.end(LONG_AFTER_KILL));
+    assertEquals(Progress.STUCK, end(LONG_AFTER_KILL));
     assertWording("program: children unknown", processes.describeRest());
+  }
+
+  @Test
+  @DisplayName(
+      "A failed program is reported as ended as soon as its pipe closes, even right after a search")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh")
+  void pipeClosesAfterSearch() {
+    Path unused = Path.of("unused");
+    InheritedPipe pipe =
+        new InheritedPipe(
+            unused, unused, OutputStream.nullOutputStream(), new CompletableFuture<>());
+    // The shell's signals reach no process, because the fake process id exceeds Linux's maximum.
+    ProgramProcesses withPipe =
+        new ProgramProcesses(
+            program.pid(),
+            Optional.of(pipe),
+            Optional.empty(),
+            HostSystem.OTHER_UNIX,
+            pid -> Optional.empty());
+
+    assertEquals(Progress.ENDING, withPipe.end(IN_GRACE, /* failed= */ true));
+    pipe.ended().complete(true);
+    assertEquals(Progress.ENDED, withPipe.end(IN_GRACE, /* failed= */ true));
   }
 
   /** A process for which the operating system provides no details, such as its command or user. */
