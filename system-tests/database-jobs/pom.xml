@@ -106,6 +106,9 @@
                 <include>**/Programs.java</include>
                 <include>**/Server.java</include>
               </testIncludes>
+              <testExcludes>
+                <exclude>${excluded.sources}</exclude>
+              </testExcludes>
             </configuration>
           </execution>
         </executions>

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
@@ -105,6 +106,34 @@ class JobFenceTest {
     transactions = new TransactionTemplate(context.getBean(JdbcTransactionManager.class));
     assertThrows(IllegalStateException.class, () -> acquire(JOB, 7));
     assertEquals(0, storedTerm());
+  }
+
+  @Test
+  @DisplayName("The fence refuses a transaction on another data source even after a query")
+  void otherDataSourceAfterQuery() {
+    transactions = new TransactionTemplate(context.getBean(JdbcTransactionManager.class));
+    Consumer<TransactionStatus> readFirst =
+        status -> {
+          new JdbcTemplate(source).execute("SELECT 1");
+          fence.acquire(JOB, 7);
+        };
+    assertThrows(IllegalStateException.class, () -> transactions.executeWithoutResult(readFirst));
+    assertEquals(0, storedTerm());
+  }
+
+  @Test
+  @DisplayName("The fence joins a transaction behind a TransactionAwareDataSourceProxy")
+  void transactionAwareProxy() {
+    DataSource proxy = new TransactionAwareDataSourceProxy(source);
+    fence = new JobFence(new JdbcTemplate(proxy));
+    transactions = new TransactionTemplate(new JdbcTransactionManager(proxy));
+    acquire(JOB, 7);
+    transactions.executeWithoutResult(
+        status -> {
+          fence.acquire(JOB, 8);
+          status.setRollbackOnly();
+        });
+    assertEquals(7, storedTerm());
   }
 
   @Test
