@@ -42,6 +42,13 @@ final class LatencyWarnings {
   /** The longest duration that the builder accepts. */
   private static final long MAX_CEILING_SECONDS = TimeUnit.HOURS.toSeconds(1);
 
+  /**
+   * The longest failover that the advised lease may cause. A longer lease could outlast the user's
+   * other timeouts. For example, if the manual's fence times out while the lease is still valid,
+   * the run fails and is not repeated.
+   */
+  private static final long MAX_ADVISED_FAILOVER_SECONDS = 10;
+
   private enum Figure {
     TIMER,
     REPLY,
@@ -88,21 +95,27 @@ final class LatencyWarnings {
   }
 
   /**
-   * Advises a longer lease. A higher ceiling would not help, because the lease is stretched only
-   * after a delay. The advice has all four settings, because the builder refuses an election
-   * timeout or a ceiling below the lease, and an unset heartbeat interval would grow with the
-   * lease. The interval stays at the configured {@code heartbeat}, so that members with the old
-   * settings do not time out during a rolling restart.
+   * Names the pause, and advises a longer lease unless that lease would make a failover too slow. A
+   * higher ceiling would not help, because the lease is stretched only after a delay. The advice
+   * has all four settings, because the builder refuses an election timeout or a ceiling below the
+   * lease, and an unset heartbeat interval would grow with the lease. The interval stays at the
+   * configured {@code heartbeat}, so that members with the old settings do not time out during a
+   * rolling restart.
    */
   void onLeaseLostInPause(long nanos, Duration heartbeat) {
     long leasePerSecond = settings.leaseNanos(TimeUnit.SECONDS.toNanos(1));
-    long wanted = Math.ceilDiv(MARGIN * nanos + heartbeat.toNanos(), leasePerSecond);
-    long lease = Math.min(wanted, MAX_CEILING_SECONDS - 1);
+    long lease = Math.ceilDiv(MARGIN * nanos + heartbeat.toNanos(), leasePerSecond);
     long limit = Math.max(lease, TimeUnit.NANOSECONDS.toSeconds(ceilingNanos));
+    String advice =
+        lease + 1 > MAX_ADVISED_FAILOVER_SECONDS
+            ? "A lease that tolerates twice this pause is not advised, because a failover would then take more than %d s."
+                .formatted(MAX_ADVISED_FAILOVER_SECONDS)
+            : "To survive such a pause, set lease=%1$ds, election-timeout=%1$ds..%2$ds, heartbeat=%3$dms and stretch-up-to=%4$ds on all members. A failover then takes %1$d to %2$d s."
+                .formatted(lease, lease + 1, heartbeat.toMillis(), limit);
     warning.accept(
         "pause of the leader",
-        "This leader paused for about %1$d ms, which ended its lease. Check %2$s. To survive such a pause, set lease=%3$ds, election-timeout=%3$ds..%4$ds, heartbeat=%5$dms and stretch-up-to=%6$ds on all members. A failover then takes %3$d to %4$d s."
-            .formatted(millis(nanos), PAUSE_CAUSES, lease, lease + 1, heartbeat.toMillis(), limit));
+        "This leader paused for about %d ms, which ended its lease. Check %s. %s"
+            .formatted(millis(nanos), PAUSE_CAUSES, advice));
   }
 
   void onReplyLate(String peer, long nanos) {

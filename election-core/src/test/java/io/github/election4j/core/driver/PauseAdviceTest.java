@@ -5,6 +5,7 @@
 package io.github.election4j.core.driver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
@@ -40,28 +41,50 @@ class PauseAdviceTest {
     "'', 1300",
     "'', 3000",
     "stretch-up-to=8s, 3000",
-    "lease=5s election-timeout=5s..6s heartbeat=250ms task-grace=5m, 4500",
-    "lease=5s election-timeout=5s..6s heartbeat=250ms task-grace=5m, 20000",
+    "'', 3500",
+    "lease=3s election-timeout=3s..4s heartbeat=250ms task-grace=5m, 3000",
     "timing=local stretch-up-to=2s, 300",
     "timing=local stretch-up-to=2s, 3000",
-    "timing=wide drift=0.25, 3000"
+    "timing=wide drift=0.25, 2000"
   })
   @DisplayName(
       "The builder accepts the advised settings, and with them the leader survives the same pause")
   void adviceSurvivesThePause(String settings, long pauseMillis) throws Exception {
-    apply(settings);
-    VirtualCluster before = startCluster();
-    List<String> warnings = pauseLeader(before, pauseMillis).warnings;
-    assertEquals(2, before.leaderships());
-    assertEquals(1, warnings.size(), warnings::toString);
-
-    apply(warnings.getFirst());
+    apply(warningAfterPause(settings, pauseMillis));
     VirtualCluster after = startCluster();
     VirtualMember leader = pauseLeader(after, pauseMillis);
 
     assertTrue(leader.isActive(), properties::toString);
     assertEquals(1, after.leaderships(), properties::toString);
     assertEquals(List.of(), leader.warnings);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', 3800",
+    "'', 32000",
+    "lease=5s election-timeout=5s..6s heartbeat=250ms task-grace=5m, 4500",
+    "lease=5s election-timeout=5s..6s heartbeat=250ms task-grace=5m, 32000"
+  })
+  @DisplayName(
+      "If a failover would then take more than 10 s, the warning names the pause and its usual"
+          + " causes, but advises no setting")
+  void noAdviceForLongPause(String settings, long pauseMillis) throws Exception {
+    String warning = warningAfterPause(settings, pauseMillis);
+
+    assertFalse(SETTING.matcher(warning).find(), warning);
+    assertTrue(warning.contains("garbage collections"), warning);
+    long namedMillis = Long.parseLong(warning.replaceAll("\\D*(\\d+) ms.*", "$1"));
+    assertTrue(Math.abs(namedMillis - pauseMillis) <= 250, warning);
+  }
+
+  private String warningAfterPause(String settings, long pauseMillis) throws ElectionException {
+    apply(settings);
+    VirtualCluster cluster = startCluster();
+    List<String> warnings = pauseLeader(cluster, pauseMillis).warnings;
+    assertEquals(2, cluster.leaderships());
+    assertEquals(1, warnings.size(), warnings::toString);
+    return warnings.getFirst();
   }
 
   /** Sets each {@code key=value} in the text, and keeps the other properties. */
