@@ -209,9 +209,10 @@ public interface Election extends AutoCloseable {
    * <p>The members keep an in-memory record of each job, and {@link #jobs()} returns these records.
    * A run starts only after a majority of the voters has recorded the run's tick. Therefore, as
    * long as a majority of the voters retains these records, a tick starts at most once, and no tick
-   * is lost without a warning. Use {@link ScheduledRun#scheduledTime()} as an idempotency key if a
-   * duplicate run would do harm even after a restart of all members. Members with a state directory
-   * also save their records, so that a finished run is remembered after such a restart.
+   * is lost without a warning, except that several missed ticks result in a single run. Use {@link
+   * ScheduledRun#scheduledTime()} as an idempotency key if a duplicate run would do harm even after
+   * a restart of all members. Members with a state directory also save their records, so that a
+   * finished run is remembered after such a restart.
    *
    * @param name identifies the job in the log and in {@link #health()}; 1 to 256 characters, and
    *     unique among the jobs scheduled on this {@code Election}, which can have up to 10,000

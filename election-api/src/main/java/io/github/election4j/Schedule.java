@@ -19,8 +19,9 @@ import java.util.function.UnaryOperator;
 /**
  * Specifies when a {@linkplain Election#schedule scheduled job} runs: either at wall-clock times,
  * which are called <em>ticks</em>, or with a fixed delay between runs. Immutable. A null argument
- * is rejected immediately; all other errors are reported when the job is registered, with the job's
- * name.
+ * is rejected immediately, and an invalid duration is reported when the job is registered, with the
+ * job's name. The function of {@link #of} is checked only as it is called, so an error in that
+ * function may not appear until a tick is due. Such an error is logged.
  *
  * @since 0.1
  */
@@ -119,8 +120,9 @@ public final class Schedule {
    * last tick has passed is accepted and a message is logged, but a schedule that has had no tick
    * since 1970 is refused.
    *
-   * @param next returns the first tick after its argument, or null if there is none. The function
-   *     must return quickly, and give the same result for the same argument on all members
+   * @param next returns the first tick that is strictly later than its argument, even if the
+   *     argument is itself a tick, or null if there is none. The function must return quickly, and
+   *     give the same result for the same argument on all members
    * @param zone the time zone of the function's argument
    * @return the schedule
    */

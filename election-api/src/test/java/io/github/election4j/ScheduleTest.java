@@ -7,10 +7,12 @@ package io.github.election4j;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -57,6 +59,24 @@ class ScheduleTest {
 
     assertEquals(expected, ticks(schedule, "2026-01-01T12:00:00Z", 2));
     assertEquals(expected, ticks(schedule, "2026-01-01T12:09:59.999999Z", 2));
+  }
+
+  @Test
+  @DisplayName(
+      "The manual's weekly function gives the next Monday from any time, and also from a tick")
+  void weeklyFunction() {
+    Schedule weekly =
+        Schedule.of(
+            after -> {
+              ZonedDateTime tick = after.with(DayOfWeek.MONDAY).with(LocalTime.of(2, 0));
+              return tick.isAfter(after) ? tick : tick.plusWeeks(1);
+            },
+            ZoneOffset.UTC);
+    List<String> mondays = List.of("2030-01-07T02:00:00Z", "2030-01-14T02:00:00Z");
+
+    assertEquals(mondays, ticks(weekly, "2029-12-31T02:00:00Z", 2));
+    assertEquals(mondays, ticks(weekly, "2030-01-06T23:00:00.5Z", 2));
+    assertEquals(mondays, ticks(weekly, "2030-01-07T01:59:59.999Z", 2));
   }
 
   @Test
