@@ -20,8 +20,8 @@ import java.util.function.UnaryOperator;
  * Specifies when a {@linkplain Election#schedule scheduled job} runs: either at wall-clock times,
  * which are called <em>ticks</em>, or with a fixed delay between runs. Immutable. A null argument
  * is rejected immediately, and an invalid duration is reported when the job is registered, with the
- * job's name. The function of {@link #of} is checked only as it is called, so an error in that
- * function may not appear until a tick is due. Such an error is logged.
+ * job's name. Registration also calls the function of {@link #of}, but cannot find every error in
+ * that function. An error that first appears at a tick is logged.
  *
  * @since 0.1
  */
