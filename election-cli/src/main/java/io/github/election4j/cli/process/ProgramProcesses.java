@@ -175,9 +175,13 @@ public final class ProgramProcesses {
    * found none. That search misses hidden processes, and can miss a process that is being forked,
    * so the usual proof is the error "No such process". But a zombie stays in the group for as long
    * as nobody reaps it. If no process can be hidden, a SIGKILL to the group is therefore enough.
+   *
+   * <p>On Linux that SIGKILL need not wait for the grace period once the group has had SIGTERM,
+   * because the search would have found a process that is cleaning up. Other systems have no
+   * search.
    */
   private boolean isGroupEmpty() {
-    boolean kills = byForce && !canHide;
+    boolean kills = (byForce || (groupTerminated && host == HostSystem.LINUX)) && !canHide;
     return signalGroup(kills ? "KILL" : "0").contains("No such process") || kills;
   }
 

@@ -257,6 +257,19 @@ class LeaderProgramSystemProcessTest {
   }
 
   @Test
+  @DisplayName("After a failure, a zombie in the program's process group does not delay the exit")
+  void zombieAfterFailure() throws Exception {
+    requireNamespaces();
+    List<String> member = member("state");
+    member.addAll(List.of("--grace", "10m", "--", "sh", "-c", "sleep 1000 & exit 7"));
+    // As PID 1, timeout reaps no orphans.
+    ElectionImage.Result result =
+        inNamespace(
+            "exec timeout 1000 setpriv --reuid=65534 --regid=65534 --clear-groups \"$@\"", member);
+    assertEquals(7, result.status(), result.messages()::toString);
+  }
+
+  @Test
   @DisplayName(
       "If the processes cannot be listed after a program has failed, the supervisor repeats the"
           + " search and then reports the program's exit status")
