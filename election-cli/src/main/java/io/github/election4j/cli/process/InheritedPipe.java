@@ -24,7 +24,7 @@ record InheritedPipe(Path proc, Path name, OutputStream end, CompletableFuture<B
 
   /**
    * The file descriptor of the read end. This is the highest number that every shell can redirect.
-   * A script that reuses it, as with {@code exec 9> lock}, closes the pipe.
+   * A script that reuses the number, as with {@code exec 9> lock}, closes its read end.
    */
   static final int DESCRIPTOR = 9;
 

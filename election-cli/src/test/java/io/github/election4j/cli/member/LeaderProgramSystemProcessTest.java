@@ -302,7 +302,10 @@ class LeaderProgramSystemProcessTest {
     Files.writeString(
         folder.resolve("program"),
         """
+        pipe=$(readlink /proc/$$/fd/9)
         exec 9> lock
+        # Until the supervisor closes its second write end, it would search after any exit.
+        while [ $(ls -l /proc/$PPID/fd | grep -cF "$pipe") -gt 1 ]; do sleep 0.05; done
         timeout 1000 sh -c 'while :; do echo >> work; sleep 0.05; done' &
         until [ -s work ]; do sleep 0.05; done
         """
