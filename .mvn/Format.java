@@ -12,12 +12,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Checks or applies the format of every Java file of the tree. The build runs it as a source file,
- * so that one JVM start does for all modules and the formatter runs on the JDK that was found, not
- * on the one that runs Maven.
+ * Checks or applies the format of every Java file of the project. The build runs it as a source
+ * file, so that one JVM start does for all modules and the formatter runs on the JDK that was
+ * found, not on the one that runs Maven.
  */
 final class Format {
 
@@ -32,7 +33,9 @@ final class Format {
     List<String> words =
         new ArrayList<>(
             check ? List.of("--dry-run", "--set-exit-if-changed") : List.of("--replace"));
-    words.addAll(sources(Path.of(args[1])));
+    for (Path folder : ownFolders(Path.of(args[1]))) {
+      words.addAll(sources(folder));
+    }
 
     PrintWriter out = new PrintWriter(System.out, true);
     PrintWriter err = new PrintWriter(System.err, true);
@@ -44,6 +47,16 @@ final class Format {
               + " validate");
     }
     System.exit(exit);
+  }
+
+  /** Omits the rest of {@code root}, where a visitor may keep sources such as {@code App.java}. */
+  private static List<Path> ownFolders(Path root) throws IOException {
+    Stream<String> modules =
+        Pattern.compile("<module>([^/<]+)")
+            .matcher(Files.readString(root.resolve("pom.xml")))
+            .results()
+            .map(module -> module.group(1));
+    return Stream.concat(modules, Stream.of("benchmarks")).distinct().map(root::resolve).toList();
   }
 
   /** Does not enter {@code target} folders, because CI's build changes them during the check. */

@@ -181,8 +181,11 @@ class PagesUsageTest {
    * of the manual.
    */
   private static List<Path> pages() throws IOException {
-    try (Stream<Path> root = Files.list(ROOT);
-        Stream<Path> manual = Files.walk(MANUAL)) {
+    // By name, because a visitor may keep notes in the root.
+    Stream<Path> root =
+        Stream.of("CHANGELOG.md", "CONTRIBUTING.md", "README.md", "SECURITY.md", "UPGRADING.md")
+            .map(ROOT::resolve);
+    try (Stream<Path> manual = Files.walk(MANUAL)) {
       return Stream.concat(root, manual)
           .filter(file -> !file.toString().matches(".*[/\\\\]target[/\\\\].*"))
           .filter(file -> file.toString().matches(".*\\.(md|yaml|service)"))

@@ -4,7 +4,11 @@
  */
 package io.github.election4j.docs;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReference;
 import java.nio.file.Files;
@@ -23,12 +27,44 @@ final class Project {
   private static final Pattern GENERATED =
       Pattern.compile("/src/test/resources/|^benchmarks/results/");
 
+  private static final Pattern MODULE = Pattern.compile("<module>([^./<][^/<]*)");
+
+  /** The project's entries in the root that {@code pom.xml} does not name as modules. */
+  private static final List<String> OTHER_ENTRIES =
+      List.of(
+          "benchmarks",
+          "pom.xml",
+          "CHANGELOG.md",
+          "CONTRIBUTING.md",
+          "README.md",
+          "SECURITY.md",
+          "UPGRADING.md");
+
   private Project() {}
+
+  /**
+   * The project's own files and folders in {@code root}. A visitor may keep sources, projects and
+   * notes beside them, such as the README's {@code App.java}, and no test must judge those.
+   */
+  private static Stream<File> ownEntries(Path root) {
+    try {
+      Stream<String> modules =
+          MODULE
+              .matcher(Files.readString(root.resolve("pom.xml")))
+              .results()
+              .map(it -> it.group(1));
+      return Stream.concat(modules, OTHER_ENTRIES.stream())
+          .distinct()
+          .map(name -> root.resolve(name).toFile());
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
 
   /** The modules for others as the build made them, in the order of their names. */
   static List<ModuleReference> modules() {
     Path[] built =
-        Stream.of(ROOT.toFile().listFiles())
+        ownEntries(ROOT)
             .map(folder -> folder.toPath().resolve(Path.of("target", "classes")))
             .filter(classes -> Files.exists(classes.resolve("module-info.class")))
             .toArray(Path[]::new);
@@ -39,15 +75,22 @@ final class Project {
 
   /** The files that people wrote whose names end so: not what the build makes, nor hidden ones. */
   static List<Path> files(String ending) {
-    return below(ROOT.toFile()).filter(file -> file.toString().endsWith(ending)).toList();
+    return files(ROOT, ending);
   }
 
-  private static Stream<Path> below(File folder) {
-    return Stream.ofNullable(folder.listFiles())
-        .flatMap(Stream::of)
+  static List<Path> files(Path root, String ending) {
+    return within(ownEntries(root)).filter(file -> file.toString().endsWith(ending)).toList();
+  }
+
+  private static Stream<Path> within(Stream<File> entries) {
+    return entries
         .filter(file -> !file.getName().startsWith(".") && !file.getName().equals("target"))
         .sorted()
-        .flatMap(file -> file.isDirectory() ? below(file) : Stream.of(file.toPath()));
+        .flatMap(
+            file ->
+                file.isDirectory()
+                    ? within(Stream.of(requireNonNull(file.listFiles())))
+                    : Stream.of(file.toPath()));
   }
 
   /** Every Markdown page at any depth, except those that a test or a benchmark generates. */
