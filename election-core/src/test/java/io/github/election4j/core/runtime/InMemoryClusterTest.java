@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.runtime;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
@@ -13,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.ConfigurationException;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionEvent.Stopped;
 import io.github.election4j.ElectionException;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
@@ -215,9 +217,9 @@ class InMemoryClusterTest {
 
   @Test
   @DisplayName(
-      "If a member of an InMemoryCluster cannot start, the start is rolled back, so a second"
-          + " attempt throws the same exception")
-  void startFails() throws Exception {
+      "If a member of an InMemoryCluster cannot start, the members that have started are closed")
+  void startFails() {
+    Map<String, Recorder> told = Map.of("n1", new Recorder(), "n2", new Recorder());
     InMemoryCluster.Builder broken =
         InMemoryCluster.builder()
             .members(3)
@@ -225,10 +227,17 @@ class InMemoryClusterTest {
                 (id, builder) -> {
                   if (id.equals("n3")) {
                     builder.rpcTimeout(Duration.ZERO);
+                  } else {
+                    builder.listener(requireNonNull(told.get(id)));
                   }
                 });
+
     assertThrows(ConfigurationException.class, broken::start);
-    assertThrows(ConfigurationException.class, broken::start);
+
+    for (Recorder recorder : told.values()) {
+      Await.until(
+          "it has stopped", () -> !recorder.events(Stopped.class).isEmpty(), recorder::toString);
+    }
   }
 
   @Test
