@@ -54,7 +54,11 @@ public final class ScheduleText {
   /** Compares the ticks as far as both texts describe them, and ignores the options. */
   static boolean haveSameTicks(String recorded, String own) {
     String ticks = OPTION.split(recorded, 2)[0];
-    return recorded.startsWith(without(OMISSION, OPTION.split(own, 2)[0]))
+    String ownTicks = OPTION.split(own, 2)[0];
+    // Preview 8 may have cut the recorded text off within an option, which OPTION then misses.
+    boolean incomplete = ownTicks.endsWith(OMISSION) || recorded.length() == MAX_LENGTH;
+    return ticks.equals(ownTicks)
+        || (incomplete && recorded.startsWith(without(OMISSION, ownTicks)))
         || (ticks.endsWith(OMISSION) && own.startsWith(without(OMISSION, ticks)));
   }
 

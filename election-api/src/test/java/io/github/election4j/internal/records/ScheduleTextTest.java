@@ -89,4 +89,17 @@ class ScheduleTextTest {
       assertTrue(ScheduleText.haveSameTicks(old, ScheduleText.of(schedule)), old);
     }
   }
+
+  @Test
+  @DisplayName("A period is not taken for another period with whose text it begins")
+  void prefix() {
+    String hourly = ScheduleText.of(Schedule.every(HOUR));
+    String longer = ScheduleText.of(Schedule.every(HOUR.plusMinutes(30)));
+
+    assertFalse(ScheduleText.haveSameTicks(longer, hourly));
+    assertFalse(ScheduleText.haveSameTicks(hourly, longer));
+    assertTrue(
+        ScheduleText.haveSameTicks(
+            ScheduleText.of(Schedule.every(HOUR).atLeastOnceWithin(HOUR)), hourly));
+  }
 }
