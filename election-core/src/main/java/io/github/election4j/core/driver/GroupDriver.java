@@ -98,6 +98,11 @@ import java.util.function.Supplier;
  */
 public final class GroupDriver {
 
+  private static final Optional<String> HEAP_FULL =
+      Optional.of("the heap is full. Give the process more memory (-Xmx), and restart it");
+
+  private static final Optional<String> INTERNAL_ERROR = Optional.of("internal error; see the log");
+
   private final ElectionMachine machine;
   private final Platform platform;
   private final DriverContext context;
@@ -128,10 +133,11 @@ public final class GroupDriver {
   private volatile Steering steering = Steering.NONE;
 
   /**
-   * Set when a step has thrown an exception, or when the timer has stalled while the heap is full.
-   * Some effects may not have been executed, so the member must fail.
+   * Why this member must fail: a step has thrown an exception, or the timer has stalled while the
+   * heap is full, so some effects may not have been executed. The reasons are constants, because
+   * setting this field must need no memory.
    */
-  private volatile boolean broken;
+  private volatile Optional<String> breakdown = Optional.empty();
 
   /**
    * Whether {@link #release} has finished. Volatile because {@link #tick} reads it on the timer
@@ -501,8 +507,8 @@ public final class GroupDriver {
   private void process(Input input) {
     executor.checkInTask();
     try {
-      if (broken) {
-        failForMemory();
+      if (breakdown.isPresent()) {
+        end(Role.FAILED, breakdown);
       }
       if (hasEnded() || machine.ignores(input)) {
         return;
@@ -532,7 +538,11 @@ public final class GroupDriver {
     } catch (Throwable failure) {
       // Any failure stops only this member, never the process (design, section 3 rule 9,
       // Invariants).
-      broken = true;
+      breakdown = INTERNAL_ERROR;
+      // Not part of the assignment above, because the first use of a class can need memory.
+      if (failure instanceof OutOfMemoryError) {
+        breakdown = HEAP_FULL;
+      }
       fail("internal error at input %s: %s".formatted(input, failure), failure);
     } finally {
       if (hasEnded()) {
@@ -699,11 +709,13 @@ public final class GroupDriver {
       return !released;
     }
     if (timer.lateNanos() > HeartbeatRepeater.STALL_LEASES * machineSettings.leaseNanos()) {
-      broken |= platform.isHeapFull();
+      if (platform.isHeapFull()) {
+        breakdown = HEAP_FULL;
+      }
       executor.execute(timer::checkDeadline);
     }
-    if (broken) {
-      failForMemory();
+    if (breakdown.isPresent()) {
+      end(Role.FAILED, breakdown);
     } else {
       if (stretcher.isOutdated(platform.nanoTime())) {
         executor.execute(this::applyStretch);
@@ -729,12 +741,6 @@ public final class GroupDriver {
           .warning("Internal error while stopping the failed member; please report it", again);
     }
     end(Role.FAILED, Optional.of(reason));
-  }
-
-  private void failForMemory() {
-    end(
-        Role.FAILED,
-        Optional.of("the heap is full. Give the process more memory (-Xmx), and restart it"));
   }
 
   /**

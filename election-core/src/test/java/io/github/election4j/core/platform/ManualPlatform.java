@@ -11,7 +11,6 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.PriorityBlockingQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -33,7 +32,7 @@ public final class ManualPlatform implements Platform {
       new PriorityBlockingQueue<>(
           1, Comparator.comparingLong(Timer::atNanos).thenComparingLong(Timer::sequence));
   private final Queue<BooleanSupplier> periodic = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean failNextReading = new AtomicBoolean();
+  private final Queue<Error> readingFailures = new ConcurrentLinkedQueue<>();
   private volatile boolean heapFull;
 
   /** Advances the clock, and runs each timer on the calling thread when its time has come. */
@@ -71,9 +70,9 @@ public final class ManualPlatform implements Platform {
     periodic.removeIf(task -> !task.getAsBoolean());
   }
 
-  /** The next reading of the monotonic clock throws an error. */
-  public void failNextReading() {
-    failNextReading.set(true);
+  /** The next reading of the monotonic clock throws {@code failure}. */
+  public void failNextReading(Error failure) {
+    readingFailures.add(failure);
   }
 
   public void fillHeap() {
@@ -82,8 +81,9 @@ public final class ManualPlatform implements Platform {
 
   @Override
   public long nanoTime() {
-    if (failNextReading.getAndSet(false)) {
-      throw new AssertionError("a fault on purpose");
+    Error failure = readingFailures.poll();
+    if (failure != null) {
+      throw failure;
     }
     return nanos.get();
   }

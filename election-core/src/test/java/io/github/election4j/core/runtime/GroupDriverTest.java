@@ -112,10 +112,33 @@ class GroupDriverTest {
       "An unexpected Error while running the state machine makes the member fail, and is not"
           + " propagated to the calling thread")
   void error() {
-    member.platform().failNextReading();
+    member.platform().failNextReading(new AssertionError("a fault on purpose"));
     member.pass(Duration.ZERO);
     assertFailed("a fault on purpose");
     member.pass(Duration.ZERO);
     assertEquals(Role.FAILED, member.role());
+  }
+
+  @Test
+  @DisplayName(
+      "If the periodic check ends a member whose step has thrown, it does not blame the heap")
+  void checkOvertakesError() {
+    member
+        .platform()
+        .failNextReading(
+            new AssertionError("a fault on purpose") {
+              private static final long serialVersionUID = 1L;
+
+              /** The driver reads the message before it publishes the failure. */
+              @Override
+              public String getMessage() {
+                if (member.role() != Role.FAILED) {
+                  member.platform().tick();
+                }
+                return "a fault on purpose";
+              }
+            });
+    member.pass(Duration.ZERO);
+    assertFailed("internal error; see the log");
   }
 }
