@@ -25,7 +25,7 @@ final class SpringWording {
    */
   private static final String FOREIGN_TEXT =
       "(?<!\\w)'.*?'(?!\\w)"
-          + "|\\b(?:It threw|ended with|failed:|could not start:) .*"
+          + "|\\b(?:It threw|ended with|failed:|could not (?:start|close):) .*"
           + "|(?<![\\w.])(?!io\\.github\\.election4j\\.[A-Z])(?:[a-z]\\w*\\.)+[A-Z][\\w$]*: .*";
 
   /**

@@ -120,11 +120,12 @@ final class Subscriber {
         observer.close();
       }
     } catch (Throwable failure) {
+      String action = closed ? "close" : "start";
       ended = true;
       closed = true;
       log.warning(
-          "plug-in not started: " + name,
-          "Monitoring plug-in %s could not start: %s".formatted(name, failure.getMessage()),
+          "plug-in could not " + action + ": " + name,
+          "Monitoring plug-in %s could not %s: %s".formatted(name, action, failure.getMessage()),
           failure);
     }
     return !closed;

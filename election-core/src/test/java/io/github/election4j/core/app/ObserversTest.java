@@ -15,6 +15,7 @@ import io.github.election4j.ElectionEvent.LeadershipGained;
 import io.github.election4j.ElectionEvent.LeadershipLost;
 import io.github.election4j.ElectionEvent.Stopped;
 import io.github.election4j.ElectionException;
+import io.github.election4j.core.log.LoggedLines;
 import io.github.election4j.core.platform.SystemPlatform;
 import io.github.election4j.core.runtime.Observed;
 import io.github.election4j.spi.ElectionObserver;
@@ -199,5 +200,34 @@ class ObserversTest {
     tell(END);
     observers.close();
     Await.until("it is closed", observed::isClosed);
+  }
+
+  @Test
+  @DisplayName(
+      "The warning about a plug-in that throws says whether it could not start or not close")
+  void startOrClose() {
+    LoggedLines lines = new LoggedLines(fixture.log());
+    ElectionObserver closing =
+        new ElectionObserver() {
+          @Override
+          public void observe(Instant at, Observation observation) {}
+
+          @Override
+          public void close() {
+            throw new IllegalStateException("at the close");
+          }
+        };
+    begin(
+        election -> closing,
+        election -> {
+          throw new IllegalStateException("at the start");
+        });
+    observers.close();
+    tell(END);
+
+    Await.until(
+        "both have failed", () -> lines.with("Monitoring plug-in").size() == 2, lines::toString);
+    assertEquals(1, lines.with("could not start: at the start").size(), lines::toString);
+    assertEquals(1, lines.with("could not close: at the close").size(), lines::toString);
   }
 }
