@@ -6,6 +6,7 @@ package io.github.election4j.core.runtime;
 
 import io.github.election4j.ElectionException;
 import io.github.election4j.Member;
+import io.github.election4j.NotLeaderException;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
@@ -76,6 +77,7 @@ final class MemberSync implements Discovery.Purpose {
       if (members.isEmpty()) {
         throw new ElectionException("the supplier returned no members; expected at least one");
       }
+      command.checkMembers(members);
       return members;
     } catch (RuntimeException | Error failure) {
       parts.log().warning("The supplier of members failed, so the members stay unchanged", failure);
@@ -149,8 +151,10 @@ final class MemberSync implements Discovery.Purpose {
       parts
           .log()
           .info("discovery changed the members", "Discovery changed the members to " + changed);
-    } catch (ElectionException | TimeoutException later) {
+    } catch (NotLeaderException | TimeoutException later) {
       onChangeFailed(later);
+    } catch (ElectionException refused) {
+      parts.log().warning("The supplied members are refused; nothing is changed", refused);
     } catch (IllegalStateException ended) {
       parts.log().debug(ended::getMessage);
     }

@@ -98,7 +98,8 @@ final class MembersCommand {
     }
   }
 
-  private void checkMembers(List<Member> wanted) {
+  /** Throws an {@link ElectionException} that names each rule which {@code wanted} violates. */
+  void checkMembers(List<Member> wanted) {
     // The minimum quorum is 1 here, because the machine checks the configured one.
     List<Fault> faults = MembershipRules.faults(wanted, 1, addressFault);
     if (!faults.isEmpty()) {
