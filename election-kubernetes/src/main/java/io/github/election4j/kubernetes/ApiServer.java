@@ -15,6 +15,7 @@ import java.net.ProtocolException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.AccessDeniedException;
+import java.security.Security;
 import java.security.cert.CertificateException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -110,16 +111,19 @@ final class ApiServer {
       tls.startHandshake();
       return tls;
     } catch (IOException e) {
-      // TLS providers differ in how they refuse a certificate, so every failure gets the remedy.
+      // TLS providers differ in how they refuse a certificate, so every failure gets a remedy.
       String problem =
           e.getCause() instanceof CertificateException
               ? "the certificate of " + describe(endpoint) + " is not trusted"
               : "the TLS handshake with " + describe(endpoint) + " has failed";
-      throw new IOException(
-          (problem + quote(e) + ". Check that the server's certificate is valid for that address,")
-              + " and is signed by an authority in the pod's ca.crt. If it is valid only for the"
-              + " service's name, set KUBERNETES_SERVICE_HOST=kubernetes.default.svc",
-          e);
+      // The API server agrees on keys only by elliptic curves, even if its certificate is RSA.
+      String remedy =
+          Security.getProviders("KeyFactory.EC") == null
+              ? "This Java runtime lacks elliptic curves. Link it with the module jdk.crypto.ec"
+              : "Check that the server's certificate is valid for that address, and is signed by an"
+                  + " authority in the pod's ca.crt. If it is valid only for the service's name,"
+                  + " set KUBERNETES_SERVICE_HOST=kubernetes.default.svc";
+      throw new IOException(problem + quote(e) + ". " + remedy, e);
     }
   }
 
