@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +34,9 @@ final class Providers {
 
   /** The number of failures after which iteration over a {@code ServiceLoader} stops. */
   private static final int MAX_FAILURES = 100;
+
+  /** Whether this process has been warned that {@code inmemory} was chosen without being named. */
+  private static final AtomicBoolean WARNED = new AtomicBoolean();
 
   private final Map<Class<?>, Found<?>> found = new HashMap<>();
 
@@ -74,6 +78,14 @@ final class Providers {
       matching = matching.stream().filter(each -> !each.name().equals("inmemory")).toList();
     }
     if (matching.size() == 1) {
+      // A build that has lost the socket transport may still contain the in-memory jar. Its members
+      // would start, and report only that their peers do not reply.
+      if (name.isEmpty() && matching.get(0).name().equals("inmemory") && !WARNED.getAndSet(true)) {
+        String warning =
+            "The only installed transport is inmemory, which opens no port and reaches no other process. If that is intended, select it by its name. To use the TCP transport: %s"
+                .formatted(MissingProvider.anyTransport().advice());
+        System.getLogger("io.github.election4j").log(System.Logger.Level.WARNING, warning);
+      }
       return Optional.of(matching.get(0).instance());
     }
     faults.add(
