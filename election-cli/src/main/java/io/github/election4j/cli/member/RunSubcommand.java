@@ -60,8 +60,10 @@ public final class RunSubcommand extends Subcommand {
     }
     Map<String, ElectionBuilder> members = RunOptions.describe(arguments);
     Optional<LeaderProgram.Plan> plan = RunOptions.program(arguments, members.values());
+    // A custom transport authenticates operators in its own way, for which it needs this value too.
     if (arguments.values("allow-admin").stream().anyMatch("tls"::equalsIgnoreCase)
-        && !arguments.has("tls-cert")) {
+        && !arguments.has("tls-cert")
+        && arguments.values("transport").stream().allMatch(name -> name.strip().equals("socket"))) {
       terminal.printMessage(
           "election run: %s is tls, but TLS is off, so all admin commands are refused; add --tls-cert, or use loopback or none"
               .formatted(arguments.source("allow-admin")));

@@ -221,6 +221,16 @@ class RunConfigTest {
     assertWording("config: admin commands without TLS", messages.toString(StandardCharsets.UTF_8));
   }
 
+  @Test
+  @DisplayName("election run does not warn of allow-admin=tls over a transport other than sockets")
+  void adminOverOtherTransport() throws Exception {
+    Files.writeString(file, "member = a=127.0.0.1:1\nstate = votes\nallow-admin = tls\n");
+    check(Map.of(), "--id", "a", "--transport", "pigeon");
+    assertFalse(messages.toString(StandardCharsets.UTF_8).contains("TLS"), messages::toString);
+    check(Map.of(), "--id", "a", "--transport", "socket");
+    assertTrue(messages.toString(StandardCharsets.UTF_8).contains("TLS"), messages::toString);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
