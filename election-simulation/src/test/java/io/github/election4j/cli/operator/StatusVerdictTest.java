@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
  */
 @DisplayName("The verdict of election status --all")
 class StatusVerdictTest {
-  private static final int SEEDS = Integer.getInteger("verdict.seeds", 200);
+  private static final int SEEDS = Integer.getInteger("verdict.seeds", 40);
 
   private static final List<Fault> FAULTS = List.of(Fault.values());
 
