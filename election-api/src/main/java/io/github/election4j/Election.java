@@ -651,6 +651,10 @@ public interface Election extends AutoCloseable {
    * does. If the supplier throws or returns an invalid list, the leader logs a warning, changes
    * nothing and calls the supplier again. This method does not block.
    *
+   * <p>The supplied priorities replace the priorities in effect, so <b>return a witness with {@link
+   * Member#withPriority withPriority(0)}</b>. Otherwise the witness can become the leader, whatever
+   * its own {@link ElectionBuilder#priority} is.
+   *
    * <p>Start each new member with {@link ElectionBuilder#joining}. Members that each start with
    * only themselves in their list form separate clusters, each with an active leader, and this
    * method never merges clusters.
@@ -658,8 +662,8 @@ public interface Election extends AutoCloseable {
    * <p>If several groups in one process synchronize their members at the same address, at most
    * eight groups change at a time. If the supplier of such a group does not give any member a
    * priority above the default, {@link Member#rankedFor} assigns the priorities when the group's
-   * members change. A witness remains a witness, and a priority higher than the number of members
-   * is kept.
+   * members change. In that case a witness remains a witness, and a priority higher than the number
+   * of members is kept.
    *
    * @param members supplies the members; called on a virtual thread with the caller's context class
    *     loader and inheritable thread locals, and may block

@@ -430,12 +430,16 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the priority of this member, overriding its priority in the list of members. Initial
-   * members need not know each other's priorities: each member declares its own priority, and the
-   * leader records that priority when the member first confirms the configuration. From then on,
-   * only {@link Election#updateMembers} changes the priority, and this setting has no effect, even
-   * after a restart. A member that joins a running cluster uses the priority that was specified
-   * when it was added.
+   * Sets the priority with which this member forms a new cluster, overriding its priority in the
+   * list of members. Initial members need not know each other's priorities: each member declares
+   * its own priority, and the leader records that priority when the member first confirms the
+   * configuration.
+   *
+   * <p>From then on the recorded priority applies, even after a restart with another value. {@link
+   * Election#updateMembers}, {@link Election#syncMembers}, the command {@code election members} and
+   * a recovery can change the recorded priority. A member that joins a running cluster gets the
+   * priority with which it is added. A member that is started with priority 0 logs a warning for as
+   * long as the recorded priority lets it lead.
    *
    * @param priority rank among candidates, higher first; 0 for a witness, which votes and never
    *     leads; at most 1,000,000

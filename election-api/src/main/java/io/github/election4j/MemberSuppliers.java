@@ -19,6 +19,10 @@ import java.util.stream.Stream;
  * Suppliers that find the members in DNS, for {@link Election#syncMembers} and {@link
  * ElectionBuilder#expectMembers}.
  *
+ * <p>These suppliers give every member the default priority, so {@code syncMembers} would let a
+ * witness lead. If the cluster has a witness, wrap the supplier, and return that member with {@link
+ * Member#withPriority withPriority(0)}.
+ *
  * @since 0.1
  */
 public final class MemberSuppliers {

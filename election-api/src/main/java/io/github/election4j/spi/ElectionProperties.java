@@ -12,12 +12,12 @@ import io.github.election4j.MemberSuppliers;
 import io.github.election4j.MembershipRules;
 import io.github.election4j.internal.address.HostPort;
 import io.github.election4j.internal.address.IpAddress;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.internal.settings.Setting;
 import io.github.election4j.internal.settings.SettingPart;
 import io.github.election4j.internal.settings.SettingValues;
 import io.github.election4j.internal.settings.Settings;
 import io.github.election4j.internal.settings.WrittenList;
-import io.github.election4j.wire.PlainText;
 import io.github.election4j.wire.WireLimits;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -299,12 +299,21 @@ public final class ElectionProperties {
       properties.refuse(
           "joining",
           "given with %d members".formatted(members.size()),
-          "expected %s for this member only; it gets the other members from the leader after you run there: election members add %s (after a lost disk: members replace)"
-              .formatted(properties.name(MEMBER), PlainText.argument(id + "=" + address)));
-      return Optional.empty();
+          "expected %s for this member only, because it gets the other members from the leader. A member that has its state needs no command, a member that has lost its disk needs members replace, and a new member must be added. %s"
+              .formatted(properties.name(MEMBER), adviceToAdd(properties, self.get())));
     }
     ElectionBuilder builder = Election.builder(id);
     return Optional.of(joining ? builder.joining(address) : builder.members(rank.apply(members)));
+  }
+
+  /** Reports no fault of the priority or the group, because their own readers do that. */
+  private static String adviceToAdd(PropertySource properties, Member self) {
+    List<String> groups = properties.values("group");
+    String priority = properties.value("priority").filter(it -> it.matches("\\d{1,7}")).orElse("1");
+    AdvisedCommands commands = new AdvisedCommands(groups.stream().findFirst().orElse("default"));
+    String advice = commands.adviceToAdd(self.withPriority(Integer.parseInt(priority)));
+    boolean many = groups.size() > 1 || properties.has("groups");
+    return many ? AdvisedCommands.forManyGroups(advice) : advice;
   }
 
   private static Optional<ElectionBuilder> discovering(

@@ -72,7 +72,7 @@ class RecipesProcessTest {
       "The manual's commands for starting a cluster, replacing a member and recovering from a lost"
           + " majority succeed on a real cluster")
   void work() throws Exception {
-    follow(Manual.block(OPERATIONS, "--priority 0"));
+    follow(Manual.block(OPERATIONS, "election run"));
     follow(Manual.block(OPERATIONS, "until election status"));
     List<String> hooks = all(HOOK, Manual.read("examples/kubernetes/persistent-command.yaml"));
     assertFalse(hooks.isEmpty(), "no manifest has a command");
@@ -81,7 +81,7 @@ class RecipesProcessTest {
       follow("POD_NAME=a; " + hook.replace("/opt/election/bin/", ""));
     }
     assertEquals(leader, leader(), "what Kubernetes runs in one pod concerns that pod alone");
-    follow(Manual.block(MEMBERS, "members add"));
+    follow(Manual.block(MEMBERS, "members replace b"));
 
     endMembers();
     List<String> recoveries = all(RECOVERY, Manual.read(MEMBERS));
@@ -94,7 +94,7 @@ class RecipesProcessTest {
       "The manual's rolling restart does not proceed to the next member while a member is down or"
           + " has lost its state directory")
   void restart() throws Exception {
-    List<String> starts = Manual.block(OPERATIONS, "--priority 0").lines().toList();
+    List<String> starts = Manual.block(OPERATIONS, "election run").lines().toList();
     String gate = Manual.block(OPERATIONS, "until election status --all");
     String once = here(gate.strip().replaceFirst("^until ([^;]*);.*", "$1")) + " || echo closed";
     follow(String.join("\n", starts));
@@ -119,15 +119,67 @@ class RecipesProcessTest {
   @DisplayName("The manual's procedure for a lost state directory gives the member its vote again")
   void lostDirectory() throws Exception {
     String gate = Manual.block(OPERATIONS, "until election status --all");
-    follow(Manual.block(OPERATIONS, "--priority 0"));
+    follow(Manual.block(OPERATIONS, "election run"));
     follow(gate);
     members.removeLast().close();
     Files.move(folder.resolve("c"), folder.resolve("lost"));
 
-    follow(Manual.block(MEMBERS, "members replace"));
+    follow(Manual.block(MEMBERS, "members replace c"));
 
     follow(gate);
     assertTrue(shell.run(here(gate.strip())).contains("3 of 3 voters"));
+    assertEquals("witness", kindOf("c"));
+  }
+
+  @Test
+  @DisplayName(
+      "The manual's replacement of a machine keeps a witness, and its command changes a priority")
+  void replacesWitness() throws Exception {
+    follow(Manual.block(OPERATIONS, "election run"));
+    follow(Manual.block(OPERATIONS, "until election status"));
+
+    follow(Manual.block(MEMBERS, "members replace b").replace("replace b", "replace c"));
+    assertEquals("witness", kindOf("d"));
+
+    follow(Manual.block(OPERATIONS, "members add").replace("c=10.0.0.3", "b=10.0.0.2"));
+    assertEquals("witness", kindOf("b"));
+  }
+
+  @Test
+  @DisplayName(
+      "After the manual's recovery, status warns of the witness until the last step restores it")
+  void recoversWitness() throws Exception {
+    List<String> starts = Manual.block(OPERATIONS, "election run").lines().toList();
+    follow(String.join("\n", starts));
+    follow(Manual.block(OPERATIONS, "until election status"));
+    while (!members.isEmpty()) {
+      stopOldest();
+    }
+    String recovery =
+        all(RECOVERY, Manual.read(MEMBERS)).getFirst().replace("d=10.0.0.4", "c=10.0.0.3");
+    for (String survivor : List.of("a", "c")) {
+      shell.run(
+          here(recovery)
+              .replace(folder.resolve("a").toString(), folder.resolve(survivor).toString()));
+    }
+    follow(starts.getFirst() + "\n" + starts.getLast());
+    String caution = "election status --member a=10.0.0.1:7400 | grep \"Caution: 'c' was started\"";
+    follow(caution);
+
+    follow(Manual.block(OPERATIONS, "members add"));
+
+    assertEquals("witness", kindOf("c"));
+    follow("! " + caution);
+  }
+
+  /** Returns the column KIND of {@code election members list}. */
+  private String kindOf(String id) throws Exception {
+    String list = shell.run(here("election members list --member a=10.0.0.1:7400 || true"));
+    return list.lines()
+        .map(line -> line.split(" +"))
+        .filter(cells -> cells[0].equals(id))
+        .findFirst()
+        .orElseThrow()[2];
   }
 
   private void stopOldest() throws Exception {

@@ -24,6 +24,12 @@ import java.util.concurrent.TimeUnit;
  */
 public final class MemberReport {
 
+  /**
+   * The caution of a member that was started with priority 0, and that the configuration lets lead.
+   * Scripts depend on this name.
+   */
+  public static final String WITNESS_MAY_LEAD = "witness-may-lead";
+
   private static final String HEARTBEAT = "heartbeat-interval-micros";
   private static final String MIN_TIMEOUT = "election-timeout-min-micros";
   private static final String MAX_TIMEOUT = "election-timeout-max-micros";

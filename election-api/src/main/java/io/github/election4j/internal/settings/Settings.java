@@ -160,7 +160,9 @@ public final class Settings {
           new Setting(
                   BEHAVIOUR,
                   "priority N",
-                  "election priority: higher values are preferred, and a member with 0 never leads")
+                  "election priority at the first start of the cluster: higher values are"
+                      + " preferred, and a member with 0 does not lead; to change it later, use"
+                      + " election members add")
               .reads(
                   SettingValues.wholeNumber(0, WireLimits.MAX_PRIORITY), ElectionBuilder::priority)
               .shows(builder -> Integer.toString(Member.DEFAULT_PRIORITY)),

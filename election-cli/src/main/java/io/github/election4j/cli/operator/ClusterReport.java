@@ -8,6 +8,7 @@ import io.github.election4j.Member;
 import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Table;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.PeersReply;
@@ -34,20 +35,24 @@ import java.util.stream.Stream;
  * Combines the replies of all members to determine the leader, and how many voters confirm that
  * leader.
  *
+ * @param commands builds the commands that the report advises
  * @param podNames the pod names, keyed by replica id
  * @param splitBrain the message for the operator, if {@link #survey} has found several clusters
  */
 record ClusterReport(
-    List<MemberAnswer> answers, Map<String, String> podNames, Optional<String> splitBrain) {
+    AdvisedCommands commands,
+    List<MemberAnswer> answers,
+    Map<String, String> podNames,
+    Optional<String> splitBrain) {
 
   private static final int MAX_ROUNDS = 3;
 
-  ClusterReport(List<MemberAnswer> answers) {
-    this(answers, Map.of(), Optional.empty());
+  ClusterReport(String group, List<MemberAnswer> answers) {
+    this(new AdvisedCommands(group), answers, Map.of(), Optional.empty());
   }
 
   ClusterReport withPodNames(Map<String, String> names) {
-    return new ClusterReport(answers, names, splitBrain);
+    return new ClusterReport(commands, answers, names, splitBrain);
   }
 
   /** Sends one or more requests to a member, and returns the result. */
@@ -87,7 +92,8 @@ record ClusterReport(
     client.members().forEach(member -> calls.add(() -> query.send(member, client)));
     ThreadFactory threads = Thread.ofPlatform().daemon().name("query-", 0).factory();
     try (ExecutorService pool = Executors.newThreadPerTaskExecutor(threads)) {
-      return new ClusterReport(pool.invokeAll(calls).stream().map(Future::resultNow).toList());
+      return new ClusterReport(
+          client.group(), pool.invokeAll(calls).stream().map(Future::resultNow).toList());
     }
   }
 
@@ -120,7 +126,9 @@ record ClusterReport(
     String message =
         "Separate clusters: the leaders %s are each confirmed by a majority of their own voters. The members were probably first started with different lists; see 'Two leaders work at once' in the manual's troubleshooting.md"
             .formatted(String.join(", ", leaders));
-    return leaders.size() > 1 ? new ClusterReport(answers, podNames, Optional.of(message)) : this;
+    return leaders.size() > 1
+        ? new ClusterReport(commands, answers, podNames, Optional.of(message))
+        : this;
   }
 
   private static ClusterReport surveyOnce(Client client, Query query) throws InterruptedException {
@@ -146,7 +154,7 @@ record ClusterReport(
       found.keySet().removeAll(answers.keySet());
       next = List.copyOf(found.values());
     }
-    return new ClusterReport(List.copyOf(answers.values()));
+    return new ClusterReport(client.group(), List.copyOf(answers.values()));
   }
 
   record Claim(StatusReply claim, Set<String> agreeing) {
@@ -273,7 +281,7 @@ record ClusterReport(
    * not there is a leader.
    */
   List<String> memberCautions() {
-    return answers.stream().flatMap(answer -> answer.cautions().stream()).toList();
+    return answers.stream().flatMap(answer -> answer.cautions(commands).stream()).toList();
   }
 
   boolean isOfReplicas() {

@@ -8,8 +8,10 @@ import io.github.election4j.Member;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Table;
 import io.github.election4j.cli.operator.ClusterReport.Query;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,14 +125,13 @@ final class GroupsReport {
           count(member, Column.NO_LEADER),
           count(member, Column.NO_ANSWER));
     }
-    String text = table + "\n" + Table.fit(conclusion());
+    String text = table + "\n" + Table.fit(conclusion()) + "\n";
+    text += VoterCheck.cautionLines(merged(Group::memberCautions));
     return all
         ? text
-            + "\n"
-            + VoterCheck.cautionLines(merged(Group::memberCautions))
             + VoterCheck.verdict(
                 merged(Group::missing), merged(Group::cautions), merged(Group::reservations))
-        : (text + "\n" + VoterCheck.cautionLines(merged(Group::cautions))).stripTrailing();
+        : (text + VoterCheck.cautionLines(merged(Group::cautions))).stripTrailing();
   }
 
   private String conclusion() {
@@ -155,20 +156,23 @@ final class GroupsReport {
   }
 
   /**
-   * Merges identical messages from different groups. Returns one line per distinct message,
-   * prefixed with the affected groups.
+   * Merges the messages of different groups that differ at most in the group of an advised command.
+   * Returns one line per distinct message, prefixed with the affected groups.
    */
   private List<String> merged(Function<Group, List<String>> sentences) {
     Map<String, List<String>> groupsBySentence = new LinkedHashMap<>();
+    Map<String, String> shown = new HashMap<>();
     groups.forEach(
         (name, group) -> {
           for (String sentence : sentences.apply(group)) {
-            groupsBySentence.computeIfAbsent(sentence, unused -> new ArrayList<>()).add(name);
+            String ofMany = AdvisedCommands.forManyGroups(sentence);
+            groupsBySentence.computeIfAbsent(ofMany, unused -> new ArrayList<>()).add(name);
+            shown.merge(ofMany, sentence, (first, second) -> ofMany);
           }
         });
     List<String> lines = new ArrayList<>();
     groupsBySentence.forEach(
-        (sentence, names) -> lines.add(where(names, groups.size()) + ": " + sentence));
+        (sentence, names) -> lines.add(where(names, groups.size()) + ": " + shown.get(sentence)));
     return lines;
   }
 

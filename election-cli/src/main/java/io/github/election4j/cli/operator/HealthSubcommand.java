@@ -17,6 +17,7 @@ import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.operator.ClusterReport.Query;
 import io.github.election4j.internal.report.StatusFlag;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.internal.settings.ReplicaIds;
 import io.github.election4j.spi.PropertyValues;
 import io.github.election4j.spi.ReplicaList;
@@ -138,8 +139,8 @@ public final class HealthSubcommand extends Subcommand {
           true, "stalled: " + diagnose(answer, client, start).orElseGet(() -> describe(answer)));
     }
     if (ready && answer.hasLostVote()) {
-      return new Verdict(
-          false, "not ready: '%s' %s".formatted(member.id(), answer.describeLostVote()));
+      String why = answer.describeLostVote(new AdvisedCommands(client.group()));
+      return new Verdict(false, "not ready: '%s' %s".formatted(member.id(), why));
     }
     if (ready && answer.status().filter(HealthSubcommand::awaitsConfiguration).isPresent()) {
       return new Verdict(

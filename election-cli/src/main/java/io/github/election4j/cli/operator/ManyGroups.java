@@ -4,7 +4,10 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.operator.MembersChange.NOT_FINISHED;
+
 import io.github.election4j.Member;
+import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Table;
@@ -12,6 +15,7 @@ import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.operator.Client.Answer;
 import io.github.election4j.cli.operator.MembersChange.Batch;
 import io.github.election4j.cli.operator.MembersEdit.Verb;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import java.util.ArrayList;
@@ -145,19 +149,16 @@ final class ManyGroups {
                 .source()
                 .ifPresent(
                     source -> current.put(group, MembersEdit.membersOf(source.configuration()))));
-    if (command.verb() == Verb.REMOVE
-        && !current.isEmpty()
-        && current.values().stream()
-            .flatMap(List::stream)
-            .noneMatch(member -> member.id().equals(command.id()))) {
+    List<Member> entries =
+        current.values().stream()
+            .flatMap(members -> ClusterOptions.find(members, command.id()).stream())
+            .toList();
+    if (command.verb() == Verb.REMOVE && !current.isEmpty() && entries.isEmpty()) {
       terminal.printMessage(
           "election members: '%s' is not a member of any of the groups; it was already removed, or the id is mistyped"
               .formatted(command.id()));
     }
-    boolean votes =
-        current.values().stream()
-            .flatMap(List::stream)
-            .anyMatch(member -> member.id().equals(command.id()) && member.voter());
+    boolean votes = entries.stream().anyMatch(Member::voter);
     Ranking ranking = new Ranking(groups, current, command);
     Map<String, Answer> refusals = new ConcurrentHashMap<>();
     // Process groups without a leader last, so that their timeouts do not cause other groups to be
@@ -176,6 +177,11 @@ final class ManyGroups {
                       : members -> ranking.apply(one.group(), members);
               return change(one, command, new Batch(rank, votes, refusals));
             });
+    if (answers.values().stream()
+        .anyMatch(it -> it.isDone() || it.outcome().equals(NOT_FINISHED))) {
+      Optional<Member> chosen = entries.stream().filter(ranking::hasChosenPriority).findFirst();
+      chosen.ifPresent(old -> command.reportReset(old.priority(), terminal));
+    }
     return conclude(answers);
   }
 
@@ -244,13 +250,14 @@ final class ManyGroups {
     for (List<Map.Entry<String, Answer>> entries : alike.values()) {
       List<String> names = entries.stream().limit(NAMED_GROUPS).map(Map.Entry::getKey).toList();
       int more = entries.size() - names.size();
+      String detail = entries.getFirst().getValue().detail();
       terminal.printMessage(
           Table.fit(
               "election members: %s%s: %s"
                   .formatted(
                       String.join(", ", names),
                       more == 0 ? "" : " and %d more".formatted(more),
-                      entries.getFirst().getValue().detail()),
+                      entries.size() == 1 ? detail : AdvisedCommands.forManyGroups(detail)),
               2));
     }
   }

@@ -5,11 +5,11 @@
 package io.github.election4j.cli.operator;
 
 import io.github.election4j.Member;
-import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.internal.report.MemberReport;
 import io.github.election4j.internal.report.StatusFlag;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.PeersReply;
@@ -25,10 +25,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -186,15 +188,26 @@ record MemberAnswer(
         .isPresent();
   }
 
-  String describeLostVote() {
-    // The address in the configuration, because this machine may reach the member by another one.
-    String address =
-        ClusterOptions.find(knownMembers(), member.id())
-            .map(Member::address)
-            .filter(known -> !known.isEmpty())
-            .orElse(member.address());
-    return "has no vote: its state directory is not the one that the cluster has on record; attach the original disk (never a backup or copy), or, if a majority of the disks is left, run on the leader's machine: election members replace %1$s %1$s=%2$s"
-        .formatted(member.id(), address);
+  String describeLostVote(AdvisedCommands commands) {
+    return "has no vote: its state directory is not the one that the cluster has on record; attach the original disk (never a backup or copy), or, if a majority of the disks is left, run on the leader's machine: %s"
+        .formatted(commands.replace(entry()));
+  }
+
+  /**
+   * Returns the member as its own configuration has it, because this machine may reach the member
+   * by another address. A member without such an entry has the priority of its options, which older
+   * versions report as 1.
+   */
+  Member entry() {
+    int declared = status.map(reply -> reply.sender().priority()).orElse(member.priority());
+    Optional<ConfigurationMember> own = ownEntry();
+    String address = own.map(ConfigurationMember::address).orElse("");
+    return Member.of(member.id(), address.isEmpty() ? member.address() : address)
+        .withPriority(own.map(ConfigurationMember::priority).orElse(declared));
+  }
+
+  private Optional<ConfigurationMember> ownEntry() {
+    return status.flatMap(reply -> reply.configuration().member(member.id()));
   }
 
   /** Returns the highest restart number of {@code id} that this member reports, or 0. */
@@ -308,21 +321,29 @@ record MemberAnswer(
   }
 
   /**
-   * Returns a message for each warning that the member reports. The list is empty if there are no
-   * warnings, or if the peer report was not received.
+   * Returns a message for each warning in the member's peer report. The status alone shows that a
+   * witness may lead, so that warning also reaches other machines, which by default get no report.
    */
-  List<String> cautions() {
-    return report().cautions().stream()
-        .map(name -> "'%s' %s".formatted(nameOf(member.id()), explainCaution(name)))
+  List<String> cautions(AdvisedCommands commands) {
+    Set<String> names = new LinkedHashSet<>(report().cautions());
+    if (status.filter(reply -> reply.sender().priority() == 0).isPresent()
+        && ownEntry().filter(ConfigurationMember::mayLead).isPresent()) {
+      names.add(MemberReport.WITNESS_MAY_LEAD);
+    }
+    return names.stream()
+        .map(name -> "'%s' %s".formatted(nameOf(member.id()), explainCaution(name, commands)))
         .toList();
   }
 
-  private static String explainCaution(String name) {
+  private String explainCaution(String name, AdvisedCommands commands) {
     return switch (name) {
+      case MemberReport.WITNESS_MAY_LEAD ->
+          "was started with priority 0, but the configuration lets it lead; if it is meant to lead, remove that option, and otherwise run on the leader's machine: %s"
+              .formatted(commands.add(entry().withPriority(0)));
       case "minority-bootstrap" ->
           "could bootstrap a second cluster without a majority of the voters if it loses its state;"
-              + " when status --all passes, restart it with --joining, or joining(address) in a"
-              + " program";
+              + " when status --all passes, restart it with --joining and only itself in --member,"
+              + " or with joining(address) in a program";
       case "unlisted-member" ->
           "is in a cluster with a member that is missing from the leader's replica list; check the"
               + " replica list. Each application needs its own group; stop all its replicas to"

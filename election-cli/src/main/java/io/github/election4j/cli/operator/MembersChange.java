@@ -4,11 +4,14 @@
  */
 package io.github.election4j.cli.operator;
 
+import static java.util.stream.Collectors.joining;
+
 import io.github.election4j.Member;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.operator.Client.Answer;
 import io.github.election4j.cli.operator.MembersEdit.Verb;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.Outcome;
@@ -197,10 +200,11 @@ final class MembersChange {
             failure.member());
       }
     }
+    Stream<String> undo = requested.stream().map(new AdvisedCommands(client.group())::addVoter);
     return new Answer(
         failure.outcome(),
-        "%s; the removal of %s could not be withdrawn, and may still happen: to cancel it, run election members set with the members to keep"
-            .formatted(failure.detail(), Removal.names(requested)),
+        "%s; the removal of %s could not be withdrawn, and may still happen; to cancel or undo it, run: %s"
+            .formatted(failure.detail(), Removal.names(requested), undo.collect(joining(" && "))),
         failure.member());
   }
 
@@ -289,7 +293,7 @@ final class MembersChange {
       if (!begun) {
         command.requireApplicable(current, batch.isPresent());
         if (batch.filter(Batch::votes).isEmpty()) {
-          command.requireSameVote(current);
+          command.requireSameVote(new AdvisedCommands(client.group()), current);
         }
         command = command.inheritingFrom(current);
         if (removing && batch.isPresent() && hasItsVote(leader, current)) {

@@ -5,6 +5,8 @@
 package io.github.election4j.cli.operator;
 
 import io.github.election4j.Member;
+import io.github.election4j.cli.console.Terminal;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.LinkedHashMap;
@@ -68,11 +70,11 @@ record MembersEdit(
   }
 
   /** Throws an {@link IllegalArgumentException} if a voter would replace an observer. */
-  void requireSameVote(Configuration current) {
+  void requireSameVote(AdvisedCommands commands, Configuration current) {
     if (verb == Verb.REPLACE && voter && current.names(id) && !current.isVoter(id)) {
       throw new IllegalArgumentException(
-          "'%s' is an observer, so nothing was changed; add --observer, or first make it a voter with members add"
-              .formatted(id));
+          "'%s' is an observer, so nothing was changed. To replace it by an observer, add --observer. To make it a voter, which also completes a replace that has timed out, run: %s"
+              .formatted(id, commands.addVoter(current.member(id).orElseThrow())));
     }
   }
 
@@ -111,6 +113,15 @@ record MembersEdit(
             .or(() -> current.member(members.getFirst().id()))
             .map(ConfigurationMember::priority);
     return new MembersEdit(verb, id, members, inherited, voter);
+  }
+
+  /** Says on standard error if this edit has discarded the member's {@code stored} priority. */
+  void reportReset(int stored, Terminal terminal) {
+    if (verb == Verb.ADD && priority.isEmpty() && stored != Member.DEFAULT_PRIORITY) {
+      terminal.printMessage(
+          "election members: '%1$s' had priority %2$s, which add has reset, because --priority is missing; to restore that priority, repeat the command with --priority %2$s"
+              .formatted(id, stored));
+    }
   }
 
   /**

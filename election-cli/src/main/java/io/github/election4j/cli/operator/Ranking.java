@@ -22,6 +22,10 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Ranking {
 
   private final List<String> groups;
+
+  /** The priorities that the operator had chosen before the command, by member id. */
+  private final Map<String, Integer> found = new HashMap<>();
+
   private final Map<String, Integer> explicit = new HashMap<>();
 
   /**
@@ -45,7 +49,6 @@ final class Ranking {
                     priorities
                         .computeIfAbsent(member.id(), id -> new HashMap<>())
                         .put(group, member.priority())));
-    Map<String, Integer> found = new HashMap<>();
     priorities.forEach(
         (id, byGroup) ->
             explicitPriority(id, byGroup, current).ifPresent(priority -> found.put(id, priority)));
@@ -81,6 +84,11 @@ final class Ranking {
       even = even && priorityOf(id, apply(group, members)) == priority;
     }
     return priority > 0 && (hashed || even) ? Optional.empty() : Optional.of(priority);
+  }
+
+  /** Whether {@code member} has a priority that the operator had chosen before the command. */
+  boolean hasChosenPriority(Member member) {
+    return member.priority() == 0 || found.containsKey(member.id());
   }
 
   private static int priorityOf(String id, List<Member> members) {

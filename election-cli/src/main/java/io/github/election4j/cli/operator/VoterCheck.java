@@ -10,6 +10,7 @@ import io.github.election4j.cli.console.Table;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.internal.report.StatusFlag;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.PeersReply;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.MemberRole;
@@ -50,23 +51,19 @@ final class VoterCheck {
     }
     for (MemberAnswer answer : report.answers()) {
       String id = answer.member().id();
+      String add = report.commands().adviceToAdd(answer.entry());
       Optional<String> fault;
       if (answer.status().filter(own -> own.configuration().members().isEmpty()).isPresent()) {
-        fault =
-            Optional.of(
-                answer.replica()
-                    ? "is still joining"
-                    : "is still joining; add it with election members add");
+        fault = Optional.of("is still joining" + (answer.replica() ? "" : ". " + add));
       } else if (leader.isEmpty()) {
-        fault = ownFault(answer);
+        fault = ownFault(answer, report);
       } else if (leader.get().configuration().isVoter(id)) {
-        fault = ownFault(answer).or(() -> faultAsFollower(answer, leader.get(), report));
+        fault = ownFault(answer, report).or(() -> faultAsFollower(answer, leader.get(), report));
       } else if (!answer.replica()
           && !leader.get().configuration().names(id)
           && given.contains(answer.member())) {
         fault =
-            Optional.of(
-                "is not a member; add it with election members add, or leave it out of --member");
+            Optional.of("is not a member; if that is intended, leave it out of --member. " + add);
       } else {
         fault = Optional.empty();
       }
@@ -94,6 +91,8 @@ final class VoterCheck {
     if (current.voterCount() >= REDUNDANT_VOTERS || current.members().size() < REDUNDANT_VOTERS) {
       return Optional.empty();
     }
+    ConfigurationMember observer =
+        current.members().stream().filter(member -> !member.voter()).findFirst().orElseThrow();
     return Optional.of(
         "stopping a voter would leave no majority, because only %d of %d members can vote; expected %d voters: %s"
             .formatted(
@@ -102,7 +101,7 @@ final class VoterCheck {
                 REDUNDANT_VOTERS,
                 report.isOfReplicas()
                     ? "wait until the leader has chosen the voters"
-                    : "give an observer a vote with election members add"));
+                    : "give an observer a vote with: " + report.commands().addVoter(observer)));
   }
 
   /**
@@ -232,9 +231,9 @@ final class VoterCheck {
             .collect(Collectors.joining("\n", "Do not stop a member now:\n", ""));
   }
 
-  private static Optional<String> ownFault(MemberAnswer answer) {
+  private static Optional<String> ownFault(MemberAnswer answer, ClusterReport report) {
     if (answer.hasLostVote()) {
-      return Optional.of(answer.describeLostVote());
+      return Optional.of(answer.describeLostVote(report.commands()));
     }
     if (answer.has(StatusFlag.CANNOT_SAVE)) {
       return Optional.of(MemberAnswer.CANNOT_SAVE);
@@ -266,8 +265,8 @@ final class VoterCheck {
         && report.answers().stream().anyMatch(any -> any.restartNumberOf(id) > accepted)) {
       return Optional.of(
           "runs on an old copy of its state directory, which a follower refuses; start it with"
-              + " --joining and an empty directory, and run election members replace on the"
-              + " leader's machine");
+              + " --joining and an empty directory, and run on the leader's machine: "
+              + report.commands().replace(answer.entry()));
     }
     if (own.role() != MemberRole.FOLLOWER) {
       return Optional.of("is %s; expected follower".formatted(Values.word(own.role())));

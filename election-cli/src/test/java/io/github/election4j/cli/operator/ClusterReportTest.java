@@ -35,6 +35,7 @@ class ClusterReportTest {
   void findsTheLeader() {
     ClusterReport report =
         new ClusterReport(
+            "default",
             List.of(
                 Answers.leader("a", 4), Answers.follower("b", 4, "a"), Answers.unreachable("c")));
     assertEquals(Optional.of("a"), leaderOf(report));
@@ -45,7 +46,7 @@ class ClusterReportTest {
   @DisplayName("election status --json prints the leader, the term and the state of each member")
   void writesJson() {
     ClusterReport report =
-        new ClusterReport(List.of(Answers.leader("a", 4), Answers.unreachable("c")));
+        new ClusterReport("default", List.of(Answers.leader("a", 4), Answers.unreachable("c")));
     assertEquals(
         "{\"leader\":null,\"members\":["
             + "{\"id\":\"a\",\"address\":\"h:a\",\"reachable\":true,\"role\":\"leader\",\"active\":true,\"term\":4,"
@@ -53,7 +54,8 @@ class ClusterReportTest {
             + " refused; start it\"}]}",
         report.toJson());
     ClusterReport agreed =
-        new ClusterReport(List.of(Answers.leader("a", 4), Answers.follower("b", 4, "a")));
+        new ClusterReport(
+            "default", List.of(Answers.leader("a", 4), Answers.follower("b", 4, "a")));
     assertEquals("{\"leader\":\"a\",\"term\":4,", agreed.toJson().substring(0, 23));
   }
 
@@ -64,6 +66,7 @@ class ClusterReportTest {
   void wantsAMajority() {
     ClusterReport report =
         new ClusterReport(
+            "default",
             List.of(
                 Answers.leader("a", 4),
                 Answers.follower("b", 3, "a"),
@@ -78,7 +81,8 @@ class ClusterReportTest {
           + " voters, not just of the queried members")
   void countsVoters() {
     ClusterReport report =
-        new ClusterReport(List.of(Answers.leader("a", 4), Answers.follower("x", 4, "a")));
+        new ClusterReport(
+            "default", List.of(Answers.leader("a", 4), Answers.follower("x", 4, "a")));
     assertEquals(Optional.empty(), leaderOf(report));
   }
 
@@ -89,6 +93,7 @@ class ClusterReportTest {
   void wantsAnActiveLeader() {
     ClusterReport report =
         new ClusterReport(
+            "default",
             List.of(
                 Answers.follower("a", 4, "a"),
                 Answers.follower("b", 4, "a"),
@@ -121,7 +126,8 @@ class ClusterReportTest {
                     List.of(),
                     Map.of("not-eligible-application", 1L)));
     ClusterReport report =
-        new ClusterReport(List.of(leader, Answers.answer("b", MemberRole.FOLLOWER, 4, "a", 0)));
+        new ClusterReport(
+            "default", List.of(leader, Answers.answer("b", MemberRole.FOLLOWER, 4, "a", 0)));
     assertEquals(Optional.empty(), leaderOf(report));
     assertWording("status: a hand-over", report.toText());
   }
@@ -132,7 +138,7 @@ class ClusterReportTest {
           + " advice only once")
   void noneReachable() {
     ClusterReport report =
-        new ClusterReport(List.of(Answers.unreachable("a"), Answers.unreachable("c")));
+        new ClusterReport("default", List.of(Answers.unreachable("a"), Answers.unreachable("c")));
     assertWording("status: none reachable", remarks(report));
   }
 
@@ -143,6 +149,7 @@ class ClusterReportTest {
   void takesTheLaterTerm() {
     ClusterReport report =
         new ClusterReport(
+            "default",
             List.of(
                 Answers.leader("a", 4),
                 Answers.follower("b", 4, "a"),
@@ -157,7 +164,12 @@ class ClusterReportTest {
     MemberAnswer sole =
         Answers.answer("a", MemberRole.LEADER, 4, "a", WireLimits.MAX_PROMISE_NANOS);
     String row =
-        new ClusterReport(List.of(sole)).toText().lines().skip(1).findFirst().orElseThrow();
+        new ClusterReport("default", List.of(sole))
+            .toText()
+            .lines()
+            .skip(1)
+            .findFirst()
+            .orElseThrow();
     assertWording("status: a sole voter", row);
   }
 
@@ -182,10 +194,12 @@ class ClusterReportTest {
                 Map.of("refused-other-disk", 4L, "requests-refused", 5L, "refused-no-member", 0L)));
     ClusterReport wiped =
         new ClusterReport(
+            "default",
             List.of(claim, Answers.follower("b", 4, "a"), Answers.follower("c", 4, "a")));
     assertEquals(Optional.of("a"), leaderOf(wiped));
     assertWording("status: a wiped disk", remarks(wiped));
-    ClusterReport less = new ClusterReport(List.of(claim, Answers.follower("b", 4, "a")));
+    ClusterReport less =
+        new ClusterReport("default", List.of(claim, Answers.follower("b", 4, "a")));
     assertEquals(Optional.empty(), leaderOf(less));
   }
 
@@ -213,6 +227,7 @@ class ClusterReportTest {
   void showsTimes() {
     ClusterReport report =
         new ClusterReport(
+            "default",
             List.of(
                 withTimes(Answers.leader("a", 4), 600_000),
                 withTimes(Answers.follower("b", 4, "a"), 150_000),
@@ -237,7 +252,8 @@ class ClusterReportTest {
           + " warning's type is unknown")
   void unknownCaution() {
     PeersReply peers = new PeersReply("b", Optional.empty(), List.of(), Map.of("caution-new", 1L));
-    ClusterReport report = new ClusterReport(List.of(Answers.follower("b", 4, "a").with(peers)));
+    ClusterReport report =
+        new ClusterReport("default", List.of(Answers.follower("b", 4, "a").with(peers)));
 
     assertWording("status: an unknown caution", VoterCheck.cautionLines(report.memberCautions()));
   }
@@ -248,7 +264,8 @@ class ClusterReportTest {
     MemberAnswer b = Answers.answer("b", MemberRole.FOLLOWER, 4, "a", 0);
     Map<String, Long> counters = Map.of("not-eligible-task-hangs", 1L);
     PeersReply peers = new PeersReply("b", Optional.empty(), List.of(), counters);
-    ClusterReport report = new ClusterReport(List.of(Answers.leader("a", 4), b.with(peers)));
+    ClusterReport report =
+        new ClusterReport("default", List.of(Answers.leader("a", 4), b.with(peers)));
 
     assertWording("status: not eligible", report.toText());
     assertTrue(report.toJson().contains("\"notEligible\":[\"task-hangs\"]"), report::toJson);
@@ -259,7 +276,8 @@ class ClusterReportTest {
   void lostVoteDoesNotConfirm() {
     MemberAnswer wiped = Answers.answer("c", MemberRole.OBSERVER, 4, "a", 0);
     ClusterReport report =
-        new ClusterReport(List.of(Answers.leader("a", 4), Answers.follower("b", 4, "a"), wiped));
+        new ClusterReport(
+            "default", List.of(Answers.leader("a", 4), Answers.follower("b", 4, "a"), wiped));
     assertEquals(Set.of("a", "b"), report.leader().orElseThrow().agreeing());
   }
 }

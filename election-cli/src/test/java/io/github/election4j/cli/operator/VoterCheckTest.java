@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.internal.report.StatusFlag;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
@@ -59,7 +60,8 @@ class VoterCheckTest {
   }
 
   private static String missing(MemberAnswer... answers) {
-    return String.join("|", VoterCheck.missing(new ClusterReport(List.of(answers)), List.of()));
+    return String.join(
+        "|", VoterCheck.missing(new ClusterReport("default", List.of(answers)), List.of()));
   }
 
   /**
@@ -163,7 +165,7 @@ class VoterCheckTest {
   void needsGivenMembers() {
     MemberAnswer[] two = cluster("a b");
     for (MemberAnswer removed : List.of(c, Answers.unreachable("c"))) {
-      ClusterReport report = new ClusterReport(List.of(two[0], two[1], removed));
+      ClusterReport report = new ClusterReport("default", List.of(two[0], two[1], removed));
       assertWording(
           "--all: not a member",
           String.join("|", VoterCheck.missing(report, List.of(a.member(), removed.member()))));
@@ -183,7 +185,8 @@ class VoterCheckTest {
   }
 
   private static String cautions(String members) {
-    return String.join("|", VoterCheck.cautions(new ClusterReport(List.of(cluster(members)))));
+    return String.join(
+        "|", VoterCheck.cautions(new ClusterReport("default", List.of(cluster(members)))));
   }
 
   @Test
@@ -208,7 +211,9 @@ class VoterCheckTest {
       "election status --all fails if a configured voter reports that it is an observer, has"
           + " failed, or is in an earlier term")
   void needsFollowers() {
-    assertEquals("'c' " + c.describeLostVote(), missing(a, b, as("c", MemberRole.OBSERVER, 4)));
+    assertEquals(
+        "'c' " + c.describeLostVote(new AdvisedCommands("default")),
+        missing(a, b, as("c", MemberRole.OBSERVER, 4)));
     assertWording("--all: failed", missing(a, b, as("c", MemberRole.FAILED, 4)));
     assertWording("--all: earlier term", missing(a, b, as("c", MemberRole.FOLLOWER, 3)));
   }
@@ -273,7 +278,7 @@ class VoterCheckTest {
             Member.of("d", "h:d"),
             new Client.NoAnswer("connection refused", Optional.empty(), false));
     ClusterReport report =
-        new ClusterReport(List.of(flagged(a, StatusFlag.WORK_FAILING), b, c, gone));
+        new ClusterReport("default", List.of(flagged(a, StatusFlag.WORK_FAILING), b, c, gone));
 
     assertEquals(List.of(), VoterCheck.missing(report, List.of()));
     assertTrue(report.toText().contains("a: a task or job is failing or stuck"), report::toText);

@@ -5,6 +5,7 @@
 package io.github.election4j.core.machine;
 
 import io.github.election4j.Member;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.ArrayList;
@@ -15,54 +16,64 @@ import java.util.TreeSet;
 /** Builds the operator's messages about founders with different member lists. */
 public final class BootstrapMessages {
 
-  /**
-   * The advice for the operator if the cluster is already bootstrapped: new members must join it.
-   */
-  private static final String ALREADY_BOOTSTRAPPED =
-      "The cluster is already bootstrapped. Start a new member as a joining member with an empty"
-          + " state directory, and run on the leader's machine: election members add ID=HOST:PORT."
-          + " If a member has moved, run: election members move ID=HOST:PORT";
-
   private BootstrapMessages() {}
+
+  /**
+   * Returns the advice for the operator if the cluster is already bootstrapped: new members must
+   * join it.
+   */
+  private static String alreadyBootstrapped(AdvisedCommands commands) {
+    Member any = Member.of("ID", "HOST:PORT");
+    return "The cluster is already bootstrapped. If a member has moved, run '%s'. Start a new member as a joining member with an empty state directory. %s"
+        .formatted(commands.move(any), commands.adviceToAdd(any));
+  }
 
   /**
    * Returns the warning for a node that ignores the member list of {@code peer} and continues
    * without that peer.
    */
-  static String describe(Configuration ours, Configuration theirs, String peer) {
+  static String describe(
+      AdvisedCommands commands, Configuration ours, Configuration theirs, String peer) {
+    String remedy =
+        BootstrapState.isComplete(ours) || BootstrapState.isComplete(theirs)
+            ? alreadyBootstrapped(commands)
+            : "Give all initial members the same list.";
     return "This member and '%s' were given different members for configuration %s, so they do not vote for each other: %s. %s"
-        .formatted(peer, ours.id(), describeDifferences(ours, theirs), remedy(ours, theirs));
+        .formatted(peer, ours.id(), describeDifferences(ours, theirs), remedy);
   }
 
   /**
    * Returns the warning for a founder that abstains from elections until the member lists agree.
    */
-  static String warning(String differences, String peer, Configuration theirs) {
+  static String warning(
+      AdvisedCommands commands, String differences, String peer, Configuration theirs) {
     return "This member and '%s' were given different members: %s. %s"
         .formatted(
             peer,
             differences,
             BootstrapState.isComplete(theirs)
-                ? ALREADY_BOOTSTRAPPED
+                ? alreadyBootstrapped(commands)
                 : "This member does not take part in the first election until all initial members"
                     + " have the same member list. Restart the members whose list is wrong, then"
                     + " restart this member if it is still waiting.");
   }
 
   /** Returns the warning for a founder that has found an existing cluster and waits to be added. */
-  static String waitsToJoin(Member self, String peer, String evidence, boolean hasOtherDisk) {
+  static String waitsToJoin(
+      AdvisedCommands commands, Member self, String peer, String evidence, boolean hasOtherDisk) {
+    // A replace keeps the stored priority, which a priority above 0 in the options must not undo.
+    Member old = self.withPriority(Math.min(self.priority(), Member.DEFAULT_PRIORITY));
     String advice =
-        "If no leader contacts it, run on the leader's machine: 'election members add %2$s', or 'election members replace %1$s %2$s' if it has lost its disk, or 'election members move %2$s' if its address has changed"
-            .formatted(self.id(), self.id() + "=" + self.address());
-    return "This member does not bootstrap a cluster, because '%s' already has one, which %s. It waits to be added. %s."
-        .formatted(
-            peer, evidence, hasOtherDisk ? otherDiskAdvice(self.id(), self.address()) : advice);
+        "If no leader contacts it, run on the leader's machine '%s' if it has lost its disk, or '%s' if its address has changed. Otherwise it is a new member. %s"
+            .formatted(commands.replace(old), commands.move(self), commands.adviceToAdd(self));
+    return "This member does not bootstrap a cluster, because '%s' already has one, which %s. It waits to be added. %s"
+        .formatted(peer, evidence, hasOtherDisk ? otherDiskAdvice(commands, old) : advice);
   }
 
   /** Returns the remedy for a voter that runs with another state directory than its own. */
-  public static String otherDiskAdvice(String id, String address) {
-    return "Attach the original disk (never a backup), or run 'election members replace %1$s %1$s=%2$s' on the leader's machine if a majority of the disks is left"
-        .formatted(id, address);
+  public static String otherDiskAdvice(AdvisedCommands commands, Member member) {
+    return "Attach the original disk (never a backup), or, if a majority of the disks is left, run on the leader's machine: %s"
+        .formatted(commands.replace(member));
   }
 
   /**
@@ -95,12 +106,6 @@ public final class BootstrapMessages {
       differences.add("the current members are the same, but the initial members differed");
     }
     return String.join("; ", differences);
-  }
-
-  private static String remedy(Configuration ours, Configuration theirs) {
-    return BootstrapState.isComplete(ours) || BootstrapState.isComplete(theirs)
-        ? ALREADY_BOOTSTRAPPED
-        : "Give all initial members the same list.";
   }
 
   /**

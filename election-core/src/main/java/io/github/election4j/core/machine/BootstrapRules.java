@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.machine;
 
-import io.github.election4j.Member;
 import io.github.election4j.core.machine.BootstrapState.Disagreement;
 import io.github.election4j.core.machine.RoleState.Candidate;
 import io.github.election4j.core.machine.RoleState.Leader;
@@ -244,8 +243,7 @@ final class BootstrapRules {
     warnings.warnUnlessReplica(
         peer,
         "yielded",
-        BootstrapMessages.waitsToJoin(
-            Member.of(state.self, state.startAddress), peer, evidence, hasOtherDisk));
+        BootstrapMessages.waitsToJoin(state.commands, state.started, peer, evidence, hasOtherDisk));
     state.setBootstrap(BootstrapState.YIELDED);
     if (!state.configuration().equals(Configuration.NONE)) {
       installer.replaceFirst(Configuration.NONE, nowNanos);
@@ -303,7 +301,7 @@ final class BootstrapRules {
           peer,
           WARNING_SUBJECT,
           String.valueOf(theirs.origin()),
-          BootstrapMessages.warning(differences, peer, theirs));
+          BootstrapMessages.warning(state.commands, differences, peer, theirs));
       stepDownIfCandidateOrLeader(nowNanos);
     }
   }

@@ -101,7 +101,7 @@ final class Campaign {
       warnings.warnOnce(
           state.self,
           "last term",
-          "No leader can be elected: no term is left after term %d. Stop all members and run 'election recover --era'."
+          "No leader can be elected: no term is left after term %d. Stop all members, and recover the cluster with --era: see 'election help recover'."
               .formatted(state.term()));
     }
   }

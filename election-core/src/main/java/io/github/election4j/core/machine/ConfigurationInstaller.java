@@ -141,6 +141,6 @@ final class ConfigurationInstaller {
                 .formatted(
                     state.self,
                     state.storage,
-                    BootstrapMessages.otherDiskAdvice(state.self, state.startAddress)));
+                    BootstrapMessages.otherDiskAdvice(state.commands, state.ownEntry())));
   }
 }

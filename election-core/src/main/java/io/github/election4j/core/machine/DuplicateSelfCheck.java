@@ -106,9 +106,10 @@ final class DuplicateSelfCheck {
     Reports counted = longEnough ? current.countingFrom(state.peekNextRound()) : current;
     reports = Optional.of(counted);
     if (counted.count() >= requiredReports()) {
+      String reporters = String.join(", ", counted.peers().keySet());
       state.fail(
-          "another process uses the member id '%s' with a copy of this state directory (reported by %s). Either directory may now lack a vote, so stop both processes, start the member as a joining member with an empty state directory, and run 'election members replace' on the leader's machine"
-              .formatted(state.self, String.join(", ", counted.peers().keySet())));
+          "another process uses the member id '%s' with a copy of this state directory (reported by %s). Either directory may now lack a vote, so stop both processes, start the member as a joining member with an empty state directory, and run on the leader's machine: %s"
+              .formatted(state.self, reporters, state.commands.replace(state.ownEntry())));
     }
   }
 

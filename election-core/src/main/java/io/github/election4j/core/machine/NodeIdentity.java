@@ -13,6 +13,7 @@ import java.util.Optional;
  * stored identity. Its incarnation is {@code incarnationHint} or the stored incarnation plus one,
  * whichever is higher.
  *
+ * @param group the group for the commands that warnings advise, which replicas never need
  * @param storage the name that warnings use for the location of the vote record, such as "state
  *     directory"
  * @param replica whether this member is a replica (design, section 8)
@@ -20,6 +21,7 @@ import java.util.Optional;
  */
 public record NodeIdentity(
     Member self,
+    String group,
     long incarnationHint,
     long identityHint,
     String storage,
@@ -34,7 +36,7 @@ public record NodeIdentity(
   static final long MAX_CLOCK_INCARNATION = 1L << 42;
 
   public NodeIdentity(Member self, long incarnationHint, long identityHint) {
-    this(self, incarnationHint, identityHint, "state directory", false, false);
+    this(self, "default", incarnationHint, identityHint, "state directory", false, false);
   }
 
   /** Returns the incarnation with which the node starts, given the stored vote record. */
@@ -42,13 +44,13 @@ public record NodeIdentity(
     return Math.max(incarnationHint, loaded.map(VoteRecord::incarnation).orElse(0L) + 1);
   }
 
-  public NodeIdentity withStorage(String newStorage) {
+  public NodeIdentity withNames(String ofGroup, String ofStorage) {
     return new NodeIdentity(
-        self, incarnationHint, identityHint, newStorage, replica, firstTermFromClock);
+        self, ofGroup, incarnationHint, identityHint, ofStorage, replica, firstTermFromClock);
   }
 
   public NodeIdentity withFirstTermFromClock(boolean enabled) {
-    return new NodeIdentity(self, incarnationHint, identityHint, storage, replica, enabled);
+    return new NodeIdentity(self, group, incarnationHint, identityHint, storage, replica, enabled);
   }
 
   /**
@@ -59,7 +61,7 @@ public record NodeIdentity(
    */
   public static NodeIdentity ofReplica(Member self, long wallMillis, long secret) {
     long incarnation = Math.clamp(wallMillis, 1, MAX_CLOCK_INCARNATION);
-    return new NodeIdentity(self, incarnation, identityOf(secret), "memory", true, true);
+    return new NodeIdentity(self, "default", incarnation, identityOf(secret), "memory", true, true);
   }
 
   /**

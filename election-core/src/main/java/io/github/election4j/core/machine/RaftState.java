@@ -11,6 +11,7 @@ import io.github.election4j.Role;
 import io.github.election4j.core.machine.DurableState.Parts;
 import io.github.election4j.core.machine.Effect.HandOverOutcome;
 import io.github.election4j.core.machine.Effect.MembersOutcome;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
@@ -36,9 +37,10 @@ final class RaftState {
    */
   volatile String self;
 
-  /** The address with which this node was started, for advice to the operator. */
-  final String startAddress;
+  /** The address and role with which this node was started, for advice to the operator. */
+  final Member started;
 
+  final AdvisedCommands commands;
   final String storage;
   final boolean replica;
   private final boolean firstTermFromClock;
@@ -103,7 +105,8 @@ final class RaftState {
       Configuration founders,
       RandomGenerator random) {
     this.self = identity.self().id();
-    startAddress = identity.self().address();
+    this.started = identity.self();
+    this.commands = new AdvisedCommands(identity.group());
     this.storage = identity.storage();
     this.replica = identity.replica();
     this.firstTermFromClock = identity.firstTermFromClock();
@@ -225,6 +228,11 @@ final class RaftState {
    */
   Optional<ConfigurationMember> member(String id) {
     return configuration().member(id).map(this::withDeclaredPriority);
+  }
+
+  /** Returns this node with its stored role, or as it was started if it is not a member. */
+  Member ownEntry() {
+    return member(self).map(Configurations::member).orElse(started);
   }
 
   ConfigurationMember withDeclaredPriority(ConfigurationMember member) {

@@ -5,6 +5,7 @@
 package io.github.election4j.core.machine;
 
 import io.github.election4j.ElectionCounters.Refusal;
+import io.github.election4j.Member;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply;
@@ -135,7 +136,9 @@ final class SenderCheck {
   private void onOtherFounders(String peer, Configuration others, long nowNanos) {
     if (!bootstrap.onRequestWithOtherList(peer, others, nowNanos)) {
       warnings.warnUnlessReplica(
-          peer, "founders differ", BootstrapMessages.describe(state.configuration(), others, peer));
+          peer,
+          "founders differ",
+          BootstrapMessages.describe(state.commands, state.configuration(), others, peer));
     }
   }
 
@@ -351,12 +354,12 @@ final class SenderCheck {
   boolean hasRecordedIdentity(ConfigurationMember member, Sender sender) {
     boolean known = !member.isIdentified() || member.identity() == sender.identity();
     if (!known && sender.identity() != ConfigurationMember.UNKNOWN_IDENTITY) {
+      Member stored = Configurations.member(member);
       warnings.warnUnlessReplica(
           sender.id(),
           "identity",
           "The vote of member '%1$s' does not count: its state directory is not the one on record. %2$s"
-              .formatted(
-                  sender.id(), BootstrapMessages.otherDiskAdvice(sender.id(), member.address())));
+              .formatted(sender.id(), BootstrapMessages.otherDiskAdvice(state.commands, stored)));
     }
     return known;
   }

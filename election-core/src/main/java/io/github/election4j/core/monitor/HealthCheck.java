@@ -6,6 +6,7 @@ package io.github.election4j.core.monitor;
 
 import io.github.election4j.ElectionHealth;
 import io.github.election4j.ElectionHealth.Condition;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
@@ -16,6 +17,7 @@ import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.replicas.explain.Caution;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
@@ -32,6 +34,7 @@ import java.util.stream.Stream;
  */
 final class HealthCheck {
 
+  final AdvisedCommands commands;
   private final Supplier<Member> self;
   private final long identity;
   private final int minimumQuorum;
@@ -53,13 +56,14 @@ final class HealthCheck {
   HealthCheck(
       Supplier<Member> self,
       long identity,
-      int minimumQuorum,
+      ElectionSettings settings,
       Clock clock,
       PeerStatsTable peers,
       LeaderSilence leaderSilence) {
     this.self = self;
     this.identity = identity;
-    this.minimumQuorum = minimumQuorum;
+    this.minimumQuorum = settings.minimumQuorum();
+    this.commands = new AdvisedCommands(settings.group());
     this.clock = clock;
     this.peers = peers;
     this.leaderSilence = leaderSilence;
@@ -74,6 +78,10 @@ final class HealthCheck {
     setFounderSearch(condition::progress);
     cautions = condition::cautions;
     bootstrapWaitNanos = condition.bootstrapWaitNanos();
+  }
+
+  boolean isReplica() {
+    return replica;
   }
 
   /** Zero unless this member is a replica. */
@@ -175,7 +183,7 @@ final class HealthCheck {
         Configurations.member(member),
         stats.sinceContact(nowNanos),
         stats.roundTrip(nowNanos),
-        PeerTroubles.of(member, stats)
+        PeerTroubles.of(commands, self.get(), member, stats)
             .map(trouble -> replica ? PeerTroubles.ofReplica(trouble) : trouble));
   }
 
@@ -209,8 +217,7 @@ final class HealthCheck {
     long now = clock.nanoTime();
     Condition condition = condition(view, leaderSilence.isLongSilent(now), now);
     if (condition == Condition.WELL && hasLostVote(view)) {
-      return new ElectionHealth(
-          Condition.JOINING, leads(view) + ". " + OperatorMessages.ownDisk(self.get()));
+      return new ElectionHealth(Condition.JOINING, leads(view) + "." + ownDisk(view));
     }
     if (condition == Condition.WELL && awaitsConfiguration(view)) {
       return new ElectionHealth(
@@ -315,7 +322,7 @@ final class HealthCheck {
                   () ->
                       replica
                           ? "This replica has not joined a cluster."
-                          : OperatorMessages.joiner(self.get()));
+                          : OperatorMessages.joiner(commands, self.get()));
     }
     List<PeerStatus> others = peers(view);
     if (view.leader().isPresent()) {
@@ -355,15 +362,17 @@ final class HealthCheck {
 
   /** One sentence for each cause, each after a blank. */
   private String causes(NodeView view, Stream<PeerStatus> troubled) {
-    boolean otherDisk =
-        view.cluster()
-            .configuration()
-            .member(self.get().id())
-            .filter(this::isOtherDisk)
-            .isPresent();
     return OperatorMessages.otherFounders(view)
         + troubled.map(peer -> " " + OperatorMessages.describe(peer)).collect(Collectors.joining())
-        + (otherDisk ? " " + OperatorMessages.ownDisk(self.get()) : "");
+        + ownDisk(view);
+  }
+
+  /** Returns a blank and a sentence if this member runs with another state directory, else "". */
+  private String ownDisk(NodeView view) {
+    Optional<ConfigurationMember> own = view.cluster().configuration().member(self.get().id());
+    return own.filter(this::isOtherDisk)
+        .map(stored -> " " + OperatorMessages.ownDisk(commands, Configurations.member(stored)))
+        .orElse("");
   }
 
   private String withLeader(Leader leader, Configuration configuration) {

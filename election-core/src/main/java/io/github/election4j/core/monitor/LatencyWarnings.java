@@ -110,7 +110,7 @@ final class LatencyWarnings {
         lease + 1 > MAX_ADVISED_FAILOVER_SECONDS
             ? "A lease that tolerates twice this pause is not advised, because a failover would then take more than %d s."
                 .formatted(MAX_ADVISED_FAILOVER_SECONDS)
-            : "To survive such a pause, set lease=%1$ss, election-timeout=%1$ss..%2$ss, heartbeat=%3$sms and stretch-up-to=%4$ss on all members. A failover then takes %1$s to %2$s s."
+            : "To survive such a pause, set lease=%1$ss, election-timeout=%1$ss..%2$ss, heartbeat=%3$sms and stretch-up-to=%4$ss on all members. A failover then takes %1$s to %2$s s. First read 'Surviving a pause' in the manual's settings.md."
                 .formatted(lease, lease + 1, heartbeat.toMillis(), limit);
     warning.accept(
         "pause of the leader",

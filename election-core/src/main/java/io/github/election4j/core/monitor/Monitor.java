@@ -41,12 +41,14 @@ import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.Observation;
 import io.github.election4j.spi.Observation.Activity;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +82,7 @@ public final class Monitor implements GroupListener {
 
   private static final List<String> CAUTIONS =
       Stream.concat(
-              Stream.of(BootstrapWarnings.CAUTION),
+              Stream.of(BootstrapWarnings.CAUTION, MemberReport.WITNESS_MAY_LEAD),
               Stream.of(Caution.Kind.values()).map(Caution.Kind::key))
           .toList();
 
@@ -102,6 +104,7 @@ public final class Monitor implements GroupListener {
   private final HealthCheck health;
   private final SilenceWarnings silenceWarnings;
   private final LeaderChanges leaderChanges;
+  private final HourlyWarning witnessWarning;
   private volatile MessageSink warnings = (topic, message) -> {};
   private volatile Optional<LeaderWork> work = Optional.empty();
   private volatile Optional<BootstrapWarnings> bootstrapWarnings = Optional.empty();
@@ -141,11 +144,10 @@ public final class Monitor implements GroupListener {
         new LeaderSilence(
             configuredHeartbeat.toNanos(), thresholds::longLeaderSilenceNanos, clock.nanoTime());
     leaderChanges = new LeaderChanges(() -> self().id(), leaderSilence);
+    witnessWarning = new HourlyWarning("witness may lead", log::warning, log::info);
     metrics = new Metrics(clock);
     latency = new LatencyWarnings(machineSettings, clock::nanoTime, this::warn);
-    health =
-        new HealthCheck(
-            this::self, sources.identity(), settings.minimumQuorum(), clock, peers, leaderSilence);
+    health = new HealthCheck(this::self, sources.identity(), settings, clock, peers, leaderSilence);
     silenceWarnings =
         new SilenceWarnings(
             this::self,
@@ -312,10 +314,32 @@ public final class Monitor implements GroupListener {
    * The names of the cautions that hold now. They do not affect the condition of {@link #health}.
    */
   public List<String> cautions() {
+    List<String> names = new ArrayList<>();
+    if (bootstrapWarnings.filter(bootstrap -> bootstrap.appliesTo(configuration())).isPresent()) {
+      names.add(BootstrapWarnings.CAUTION);
+    }
+    if (isWitnessThatMayLead()) {
+      names.add(MemberReport.WITNESS_MAY_LEAD);
+    }
+    health.cautions().forEach(caution -> names.add(caution.kind().key()));
+    return names;
+  }
 
-    return bootstrapWarnings.filter(bootstrap -> bootstrap.appliesTo(configuration())).isPresent()
-        ? List.of(BootstrapWarnings.CAUTION)
-        : health.cautions().stream().map(caution -> caution.kind().key()).toList();
+  /** A witness usually lacks the program, so no work would run while it leads. */
+  private boolean isWitnessThatMayLead() {
+    Optional<ConfigurationMember> own = configuration().member(self.id());
+    return self.priority() == 0 && own.filter(it -> it.voter() && priorityOf(it) > 0).isPresent();
+  }
+
+  /**
+   * Returns the priority of {@code member}, as far as this member knows it. The list of initial
+   * members need not show a witness, whose own priority 0 applies until the leader has recorded it
+   * together with the witness's identity.
+   */
+  public int priorityOf(ConfigurationMember member) {
+    boolean isOwnWitness = self.priority() == 0 && member.id().equals(self.id());
+    boolean unrecorded = member.identity() == ConfigurationMember.UNKNOWN_IDENTITY;
+    return isOwnWitness && unrecorded ? 0 : member.priority();
   }
 
   /** Why no leader is known, or why the known leader does not reach this member. */
@@ -367,7 +391,8 @@ public final class Monitor implements GroupListener {
     Optional<PeerStats> peer = peers.find(id);
     if (peer.isPresent() && peer.get().onStale(round, clock.nanoTime())) {
       Optional<Member> member = configuration().member(id).map(Configurations::member);
-      member.ifPresent(known -> warn("stale " + id, OperatorMessages.stale(known, origin)));
+      member.ifPresent(
+          known -> warn("stale " + id, OperatorMessages.stale(health.commands, known, origin)));
     }
   }
 
@@ -507,6 +532,11 @@ public final class Monitor implements GroupListener {
     if (bootstrapWarnings.isPresent()) {
       bootstrapWarnings.get().check(view.cluster().configuration(), now);
     }
+    witnessWarning.update(
+        isWitnessThatMayLead(),
+        now,
+        () -> OperatorMessages.witnessMayLead(health.commands, self),
+        "The configuration no longer lets this member lead.");
     OptionalLong since = writingSince;
     if (since.isPresent()) {
       latency.onWritePending(now - since.getAsLong());

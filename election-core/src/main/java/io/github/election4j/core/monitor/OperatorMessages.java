@@ -19,6 +19,7 @@ import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.machine.NodeView.OtherFounders;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.ElectionPlan.Storage;
 import io.github.election4j.spi.StartOptions;
@@ -29,7 +30,6 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The texts for operators: what is wrong, what was expected and what to do, with commands to copy.
@@ -54,47 +53,10 @@ public final class OperatorMessages {
 
   private OperatorMessages() {}
 
-  // ---- commands
-
-  static String set(Configuration inForce, Collection<Member> wanted) {
-    return "election members set %s --member %s"
-        .formatted(arguments(wanted), arguments(anyOf(inForce, wanted)));
-  }
-
-  static String move(Configuration inForce, Member moved) {
-    List<Member> others =
-        Configurations.of(inForce).stream()
-            .filter(member -> !member.id().equals(moved.id()))
-            .toList();
-    return "election members move %s --member %s"
-        .formatted(arguments(List.of(moved)), arguments(anyOf(inForce, others)));
-  }
-
-  static String recover(Path directory, Collection<Member> wanted) {
-    return "election recover --state %s --members %s --yes-i-understand-this-can-split-the-cluster"
-        .formatted(
-            PlainText.argument(directory.toString()), PlainText.argument(format(wanted, ",")));
-  }
-
   /** Advice on a member that calls from another address than the one at which it is called. */
-  static String moved(Configuration inForce, String id, String calledFrom) {
-    return " Its own requests still arrive, from %s, so it may listen on another address. If it has moved, run: %s"
-        .formatted(calledFrom, move(inForce, Member.of(id, "HOST:PORT")));
-  }
-
-  /** The member to ask first, which finds the leader. It must have kept its address. */
-  private static List<Member> anyOf(Configuration inForce, Collection<Member> wanted) {
-    List<Member> members = Configurations.of(inForce);
-    return Stream.concat(members.stream().filter(wanted::contains), members.stream())
-        .limit(1)
-        .toList();
-  }
-
-  /** Quoted, because a shell takes the brackets of an IPv6 address for a pattern. */
-  private static String arguments(Collection<Member> members) {
-    return members.stream()
-        .map(member -> PlainText.argument(member.id() + "=" + member.address()))
-        .collect(Collectors.joining(" "));
+  static String moved(AdvisedCommands commands, String id, String calledFrom) {
+    return " Its own requests still arrive, from %s, so it may listen on another address. If it has moved, run on the leader's machine: %s"
+        .formatted(calledFrom, commands.move(Member.of(id, "HOST:PORT")));
   }
 
   public static String format(Collection<Member> members, String separator) {
@@ -127,9 +89,9 @@ public final class OperatorMessages {
 
   // ---- members and founders
 
-  static String ownDisk(Member self) {
-    return "This member has no vote: its state directory is not the one that the cluster has on record. %s."
-        .formatted(BootstrapMessages.otherDiskAdvice(self.id(), self.address()));
+  static String ownDisk(AdvisedCommands commands, Member self) {
+    return "This member has no vote: its state directory is not the one that the cluster has on record. %s"
+        .formatted(BootstrapMessages.otherDiskAdvice(commands, self));
   }
 
   static String diskFault(String fault) {
@@ -137,9 +99,9 @@ public final class OperatorMessages {
         .formatted(fault);
   }
 
-  static String stale(Member peer, String origin) {
-    return "Messages of member '%1$s' from %2$s are refused, and their votes do not count, because they keep arriving with an earlier restart number than was already seen. Stop no other member. If an older process still runs beside the current one, stop that process. Otherwise the state directory is a backup or a copy: start '%1$s' as a joining member with an empty directory, and run on the leader's machine: election members replace %1$s %3$s"
-        .formatted(peer.id(), origin, arguments(List.of(peer)));
+  static String stale(AdvisedCommands commands, Member peer, String origin) {
+    return "Messages of member '%1$s' from %2$s are refused, and their votes do not count, because they keep arriving with an earlier restart number than was already seen. Stop no other member. If an older process still runs beside the current one, stop that process. Otherwise the state directory is a backup or a copy: start '%1$s' as a joining member with an empty directory, and run on the leader's machine: %3$s"
+        .formatted(peer.id(), origin, commands.replace(peer));
   }
 
   /**
@@ -161,15 +123,18 @@ public final class OperatorMessages {
       return Optional.empty();
     }
     String stored = withRoles(Configurations.of(onRecord));
+    AdvisedCommands commands = new AdvisedCommands(plan.settings().group());
     String recovery =
         plan.seams().storage() instanceof Storage.Directory where
-            ? ". If a majority of the stored members is permanently lost, follow 'election recover"
-                + " --help': stop all members, and run on one survivor: "
-                + recover(where.directory(), given)
+            ? ". If a majority of the stored members is permanently lost, follow 'election recover --help': stop all members, and run on one survivor: election recover --state %s --members %s%s --yes-i-understand-this-can-split-the-cluster. Then restore witnesses and observers with members add"
+                .formatted(
+                    PlainText.argument(where.directory().toString()),
+                    PlainText.argument(format(given, ",")),
+                    commands.groupOption())
             : "";
     return Optional.of(
-        "The members given at the start (%s) are ignored, because they differ from the stored configuration %s (%s). Correct the options. Only if the cluster is meant to have the given members, change it with: %s%s"
-            .formatted(withRoles(given), onRecord.id(), stored, set(onRecord, given), recovery));
+        "The members given at the start (%s) are ignored, because they differ from the stored configuration %s (%s). Correct the options. Only if the cluster is meant to have the given members, change it: first give each witness or observer its role with members add, because members set changes no role and makes new members voters with priority 1. Then run on the leader's machine: %s%s"
+            .formatted(withRoles(given), onRecord.id(), stored, commands.set(given), recovery));
   }
 
   /** Marks the observers, because two lists may differ in nothing else. */
@@ -192,9 +157,14 @@ public final class OperatorMessages {
         .formatted(given, format(voters, " "));
   }
 
-  static String joiner(Member self) {
-    return "Member '%s' is waiting to join a cluster, and no leader has contacted it. To bootstrap a new cluster, and only if none has ever existed, start all members with the full member list, not as joining members. If the cluster already lists this member, check that it has a leader that can reach this address. To add this member to a running cluster, run on the leader's machine: election members add %s --member LEADER=HOST:PORT"
-        .formatted(self.id(), arguments(List.of(self)));
+  static String witnessMayLead(AdvisedCommands commands, Member self) {
+    return "This member was started with priority 0, but the cluster's configuration lets it lead. If it lacks your program, no work runs while it leads. If it is meant to lead, remove the priority 0 from its options. To make it a witness, give it withPriority(0) in updateMembers and in any supplier of syncMembers, or run on the leader's machine: %s"
+        .formatted(commands.add(self));
+  }
+
+  static String joiner(AdvisedCommands commands, Member self) {
+    return "Member '%s' is waiting to join a cluster, and no leader has contacted it. To bootstrap a new cluster, and only if none has ever existed, start all members with the full member list, not as joining members. If the cluster already lists this member, check that it has a leader that can reach this address. Otherwise this member must be added. %s"
+        .formatted(self.id(), commands.adviceToAdd(self));
   }
 
   /** Why a leader that others name does not reach this member. */
@@ -208,9 +178,10 @@ public final class OperatorMessages {
         .formatted(self.id(), leader.id(), leader.term(), address, self.address());
   }
 
-  static String otherAddress(Member self, Configuration configuration, String address) {
+  static String otherAddress(
+      AdvisedCommands commands, Member self, Configuration configuration, String address) {
     return "This member was started with the address %s, but in configuration %s the others connect to %s. Make it listen there. If it has moved, run on the leader's machine: %s"
-        .formatted(self.address(), configuration.id(), address, move(configuration, self));
+        .formatted(self.address(), configuration.id(), address, commands.move(self));
   }
 
   public static String founders(Member self, int count) {
@@ -218,7 +189,7 @@ public final class OperatorMessages {
         .formatted(self.id(), count);
   }
 
-  public static String founders(Member self, int count, List<Member> found) {
+  public static String founders(String group, Member self, int count, List<Member> found) {
     String names = names(found);
     if (found.stream().noneMatch(member -> member.id().equals(self.id()))) {
       return "Member '%s' is not among the discovered members (%s). Start it with the id under which it is discovered, or add it to the service discovery."
@@ -230,6 +201,7 @@ public final class OperatorMessages {
     }
     List<Member> founders = found.subList(0, count);
     boolean own = founders.stream().anyMatch(member -> member.id().equals(self.id()));
+    String advice = new AdvisedCommands(group).adviceToAdd(self);
     String others =
         found.size() == count
             ? ""
@@ -238,8 +210,8 @@ public final class OperatorMessages {
     return own
         ? "Member '%s' has found %s. The cluster bootstraps when all of them have found the same %d members%s."
             .formatted(self.id(), names(founders), count, others)
-        : "Member '%s' is waiting to join: it has found %d members, and only the first %d by id bootstrap the cluster (%s). Run on the leader's machine: election members add %s"
-            .formatted(self.id(), found.size(), count, names(founders), arguments(List.of(self)));
+        : "Member '%s' is waiting to join: it has found %d members, and only the first %d by id bootstrap the cluster (%s). %s"
+            .formatted(self.id(), found.size(), count, names(founders), advice);
   }
 
   private static String names(List<Member> members) {
@@ -337,7 +309,7 @@ public final class OperatorMessages {
       case ElectionEvent.TaskOverrun overrun ->
           log.warning(
               "task overrun",
-              "A task is still running %s after its leadership ended. It can overlap the next leader's work, so use the term as a fencing token. Make it stop when it is interrupted. A scheduled job should check ScheduledRun.isValid() before each step, and throw if false. If a hand-over must wait for such work, raise task-grace."
+              "A task is still running %s after its leadership ended. It can overlap the next leader's work, so use the term as a fencing token. Make it stop when it is interrupted. A scheduled job should check ScheduledRun.isValid() before each step, and throw if false. If a hand-over must wait for such work, raise task-grace (--grace)."
                   .formatted(duration(overrun.overrun().toNanos())));
       case ElectionEvent.Warning ignored -> {}
       case ElectionEvent.Stopped last ->

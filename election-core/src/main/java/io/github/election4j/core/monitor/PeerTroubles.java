@@ -6,10 +6,13 @@ package io.github.election4j.core.monitor;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.github.election4j.Member;
 import io.github.election4j.PeerStatus.Kind;
 import io.github.election4j.PeerStatus.Trouble;
 import io.github.election4j.core.machine.BootstrapMessages;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.replicas.facts.Silence;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.Verdict;
@@ -40,7 +43,8 @@ public final class PeerTroubles {
 
   private PeerTroubles() {}
 
-  static Optional<Trouble> of(ConfigurationMember member, PeerStats stats) {
+  static Optional<Trouble> of(
+      AdvisedCommands commands, Member self, ConfigurationMember member, PeerStats stats) {
     Optional<IOException> failure = stats.failure();
     if (failure.isPresent()) {
       return failure.map(PeerTroubles::trouble);
@@ -49,14 +53,18 @@ public final class PeerTroubles {
     if (member.isIdentified()
         && identity != ConfigurationMember.UNKNOWN_IDENTITY
         && identity != member.identity()) {
-      return otherDisk(member);
+      return otherDisk(commands, member);
     }
     if (stats.isStale()) {
       return trouble(
           Kind.STALE_INCARNATION,
           "its state directory is an old copy, or an older process still runs; see the log");
     }
-    return ofVerdictGiven(member, stats).or(() -> ofVerdictReceived(stats.verdictReceived()));
+    return switch (stats.verdictGiven()) {
+      case WRONG_IDENTITY -> otherDisk(commands, member);
+      case FOUNDERS_DIFFER -> Optional.of(FOUNDERS_DIFFER);
+      default -> ofVerdictReceived(commands, self, stats.verdictReceived());
+    };
   }
 
   /** Why a call has failed, in a few words for a message. */
@@ -74,23 +82,15 @@ public final class PeerTroubles {
     };
   }
 
-  private static Optional<Trouble> otherDisk(ConfigurationMember member) {
+  private static Optional<Trouble> otherDisk(AdvisedCommands commands, ConfigurationMember member) {
     return trouble(
         Kind.OTHER_DISK,
         "no vote: its state directory is not the one that the cluster has on record. "
-            + BootstrapMessages.otherDiskAdvice(member.id(), member.address()));
+            + BootstrapMessages.otherDiskAdvice(commands, Configurations.member(member)));
   }
 
-  private static Optional<Trouble> ofVerdictGiven(ConfigurationMember member, PeerStats stats) {
-    return switch (stats.verdictGiven()) {
-      case WRONG_IDENTITY -> otherDisk(member);
-
-      case FOUNDERS_DIFFER -> Optional.of(FOUNDERS_DIFFER);
-      default -> Optional.empty();
-    };
-  }
-
-  private static Optional<Trouble> ofVerdictReceived(Verdict verdict) {
+  private static Optional<Trouble> ofVerdictReceived(
+      AdvisedCommands commands, Member self, Verdict verdict) {
     return switch (verdict) {
       case WRONG_IDENTITY ->
           trouble(
@@ -103,8 +103,8 @@ public final class PeerTroubles {
       case NOT_A_MEMBER ->
           trouble(
               Kind.NOT_A_MEMBER,
-              "it does not know this member. Unless this member was removed on purpose, add it with"
-                  + " 'election members add'");
+              "it does not know this member, which may have been removed on purpose. "
+                  + commands.adviceToAdd(self));
       case NOT_A_VOTER -> trouble(Kind.OTHER, "it is a non-voting member");
       default -> Optional.empty();
     };

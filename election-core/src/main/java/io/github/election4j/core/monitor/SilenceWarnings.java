@@ -139,7 +139,8 @@ final class SilenceWarnings {
         && !own.get().isAt(configuredAddress)
         && !own.get().isAt(self.get().address())) {
       warnings.accept(
-          "own address", OperatorMessages.otherAddress(self.get(), configuration, address));
+          "own address",
+          OperatorMessages.otherAddress(health.commands, self.get(), configuration, address));
     }
     configuredAddress = address;
   }
@@ -153,7 +154,8 @@ final class SilenceWarnings {
           "no reply from " + member.id(),
           OperatorMessages.noReply(health.peer(member, nowNanos), failingNanos)
               + peer.originWhileFailing()
-                  .map(origin -> OperatorMessages.moved(checked, member.id(), origin))
+                  .filter(origin -> !health.isReplica())
+                  .map(origin -> OperatorMessages.moved(health.commands, member.id(), origin))
                   .orElse(""));
     } else if (silent && view.role() == Role.LEADER && !missing.containsKey(peer)) {
       // Only a leader keeps calling. Without a leader, one line names all missing members.

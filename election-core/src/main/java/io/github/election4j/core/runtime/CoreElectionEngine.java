@@ -251,7 +251,7 @@ public final class CoreElectionEngine implements ElectionEngine {
     }
     NodeIdentity stored = new NodeIdentity(plan.self(), 1, ConfigurationMember.UNKNOWN_IDENTITY);
     return (loaded.isPresent() ? stored : newIdentity(plan))
-        .withStorage(describe(plan.seams().storage()))
+        .withNames(plan.settings().group(), describe(plan.seams().storage()))
         .withFirstTermFromClock(options.firstTermFromClock());
   }
 

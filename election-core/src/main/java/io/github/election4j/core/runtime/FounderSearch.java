@@ -68,7 +68,7 @@ final class FounderSearch implements Discovery.Purpose {
       List<Fault> faults = MembershipRules.faults(found, 1);
       report(
           faults.isEmpty()
-              ? OperatorMessages.founders(self, expected.count(), found)
+              ? OperatorMessages.founders(parts.settings().group(), self, expected.count(), found)
               : "The discovered members are invalid: " + faults);
       return faults.isEmpty() && found.size() >= expected.count() ? found : List.of();
     } catch (RuntimeException | Error failure) {

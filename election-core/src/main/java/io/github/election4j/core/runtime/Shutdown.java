@@ -201,9 +201,9 @@ final class Shutdown {
                   begun.join().timeout().toMillis(),
                   String.join(", ", left),
                   queued
-                      ? "The close waited for the closes of other elections. Raise closeTimeout."
+                      ? "The close waited for other elections. Raise closeTimeout (--grace)."
                       : "Make tasks and listeners return sooner, check the disk if the vote store"
-                          + " is listed, or raise closeTimeout."));
+                          + " is listed, or raise closeTimeout (--grace)."));
     } finally {
       warningLock.unlock();
     }

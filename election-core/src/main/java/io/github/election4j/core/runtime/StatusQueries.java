@@ -6,6 +6,7 @@ package io.github.election4j.core.runtime;
 
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Leader;
+import io.github.election4j.Member;
 import io.github.election4j.NamedCounters;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.PeerStatus.Kind;
@@ -53,6 +54,7 @@ public record StatusQueries(PublishedView published, Monitor monitor, GroupDrive
   public StatusReply status(boolean showAddresses) {
     NodeView view = published.current();
     long remainingNanos = published.remainingNanos(view.term());
+    Member self = monitor.self();
     int voters = view.cluster().configuration().voterCount();
     long flags =
         StatusFlag.STALLED.bitIf(monitor.isStalled())
@@ -64,7 +66,7 @@ public record StatusQueries(PublishedView published, Monitor monitor, GroupDrive
             | StatusFlag.WORK_FAILING.bitIf(driver.work().isTroubled())
             | (driver.isEligible() ? StatusFlag.ELIGIBLE : StatusFlag.INELIGIBLE).bitIf(true);
     return new StatusReply(
-        new Sender(monitor.self().id(), flags, ConfigurationMember.UNKNOWN_IDENTITY),
+        new Sender(self.id(), flags, ConfigurationMember.UNKNOWN_IDENTITY, self.priority()),
         MemberRole.valueOf(view.role().name()),
         view.term(),
         view.leader().map(Leader::id),
@@ -77,7 +79,7 @@ public record StatusQueries(PublishedView published, Monitor monitor, GroupDrive
                     new ConfigurationMember(
                         member.id(),
                         showAddresses ? member.address() : "",
-                        member.priority(),
+                        monitor.priorityOf(member),
                         member.voter(),
                         ConfigurationMember.UNKNOWN_IDENTITY)));
   }

@@ -189,7 +189,7 @@ final class StateDirectory implements Closeable {
         """
         vote record '%s' %s. Do not restore it from a backup: the member \
         could vote twice. If it is lost, start the member as a joining member with an empty \
-        state directory, and run 'election members replace' on the leader's machine\
+        state directory, and run 'election members replace' for its groups on the leader's machine\
         """
             .formatted(path, problem));
   }

@@ -7,6 +7,7 @@ package io.github.election4j.core.machine;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import java.util.List;
@@ -45,7 +46,7 @@ class BootstrapMessagesTest {
   }
 
   private static void assertSays(Configuration ours, Configuration theirs, String text) {
-    String said = BootstrapMessages.describe(ours, theirs, "x");
+    String said = BootstrapMessages.describe(new AdvisedCommands("default"), ours, theirs, "x");
     assertTrue(said.contains(text), said);
   }
 }

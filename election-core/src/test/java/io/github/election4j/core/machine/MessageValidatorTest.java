@@ -160,7 +160,8 @@ class MessageValidatorTest {
     assertEquals(Role.FOLLOWER, last.role());
     assertEquals(ERA - 2, last.term());
     assertTrue(
-        warnings(last).getLast().contains("'election recover --era'"), warnings(last)::toString);
+        warnings(last).getLast().contains("--era: see 'election help recover'"),
+        warnings(last)::toString);
 
     MachineDriver spoiled =
         MachineDriver.restarted(WireLimits.MAX_TERM, Optional.empty(), "a").pass(1_000);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The warning about outdated bootstrap options")
 class BootstrapWarningsTest {
 
-  private static final long HOUR = BootstrapWarnings.REPEAT_NANOS;
+  private static final long HOUR = HourlyWarning.REPEAT_NANOS;
   private static final long GRACE = BootstrapWarnings.REPLACEMENT_NANOS;
 
   private final List<String> warnings = new ArrayList<>();

@@ -7,6 +7,7 @@ package io.github.election4j.core.monitor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
@@ -33,7 +34,7 @@ class EligibilityReportTest {
       new HealthCheck(
           () -> A,
           77,
-          1,
+          ElectionSettings.DEFAULTS,
           clock,
           new PeerStatsTable(),
           new LeaderSilence(1, () -> 100, clock.nanoTime()));

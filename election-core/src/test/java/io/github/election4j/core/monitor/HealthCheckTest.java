@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionHealth;
 import io.github.election4j.ElectionHealth.Condition;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
@@ -78,7 +79,7 @@ class HealthCheckTest {
         new HealthCheck(
             () -> Member.of("a", "place-1"),
             1,
-            1,
+            ElectionSettings.DEFAULTS,
             clock,
             new PeerStatsTable(),
             new LeaderSilence(1, () -> 100, now));

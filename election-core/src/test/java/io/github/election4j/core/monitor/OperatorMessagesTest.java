@@ -10,19 +10,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.log.LoggedLines;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Cause;
-import io.github.election4j.testkit.Await;
-import java.nio.file.Path;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,16 +26,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OperatorMessagesTest {
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
   @DisplayName(
-      "A shell command suggested to the operator quotes paths and addresses that the shell would"
-          + " otherwise split or expand")
-  void quotesArguments() {
-    Member self = Member.of("a", "[::1]:7400");
-    String recover = OperatorMessages.recover(Path.of("my state/a;b"), List.of(self));
-    assertTrue(recover.contains("--state 'my state/a;b' --members 'a=[::1]:7400' --"), recover);
-    String join = OperatorMessages.joiner(self);
-    assertTrue(join.contains("members add 'a=[::1]:7400' --member"), join);
+      "The advice for a joining member has its group and priority, and says what the member"
+          + " becomes")
+  void joiner() {
+    String advice =
+        OperatorMessages.joiner(
+            new AdvisedCommands("orders"), Member.of("w", "h:1").withPriority(0));
+
+    assertTrue(advice.contains("as a voter with priority 1, unless"), advice);
+    assertTrue(
+        advice.endsWith(
+            "election members add w=h:1 --priority 0 --group orders --member LEADER=HOST:PORT"),
+        advice);
   }
 
   @Test
@@ -68,21 +67,12 @@ class OperatorMessagesTest {
   @CsvSource({"LEADER, SUSPENDED, true", "CANDIDATE, SUSPENDED, false", "LEADER, RESIGNED, false"})
   @DisplayName("Only a leader that steps down for a jump of its clock warns of the clock")
   void clockJump(Role from, Cause cause, boolean warns) {
-    Queue<String> lines = new ConcurrentLinkedQueue<>();
     MemberLog log = MemberLog.beforeStart("clock", "jumping");
-    log.setWording(
-        line -> {
-          lines.add(line);
-          return line;
-        });
+    LoggedLines lines = new LoggedLines(log);
 
     OperatorMessages.write(
         log, new ElectionEvent.RoleChanged(1, from, Role.FOLLOWER, "its clock was set"), cause);
-    MemberLog.flush(Await.TIMEOUT);
 
-    assertEquals(
-        warns,
-        lines.stream()
-            .anyMatch(line -> line.contains("its jobs and tasks, because its clock was set")));
+    assertEquals(warns, !lines.with("its jobs and tasks, because its clock was set").isEmpty());
   }
 }

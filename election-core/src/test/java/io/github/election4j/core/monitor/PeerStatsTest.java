@@ -6,9 +6,11 @@ package io.github.election4j.core.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.election4j.Member;
 import io.github.election4j.PeerStatus.Kind;
 import io.github.election4j.PeerStatus.RoundTrip;
 import io.github.election4j.PeerStatus.Trouble;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply;
@@ -93,7 +95,8 @@ class PeerStatsTest {
   }
 
   private Optional<Kind> kind() {
-    return PeerTroubles.of(MEMBER, stats).map(Trouble::kind);
+    return PeerTroubles.of(new AdvisedCommands("default"), Member.of("a", "place-1"), MEMBER, stats)
+        .map(Trouble::kind);
   }
 
   private static PeerReply reply(Verdict verdict, long disk) {
@@ -191,7 +194,11 @@ class PeerStatsTest {
   void unknownHost() {
     for (String message : List.of("host", "unknown host host")) {
       stats.onCallFailed(new UnknownHostException(message), 5, MAX_GAP);
-      assertEquals("unknown host host", PeerTroubles.of(MEMBER, stats).orElseThrow().detail());
+      assertEquals(
+          "unknown host host",
+          PeerTroubles.of(new AdvisedCommands("default"), Member.of("a", "place-1"), MEMBER, stats)
+              .orElseThrow()
+              .detail());
     }
   }
 

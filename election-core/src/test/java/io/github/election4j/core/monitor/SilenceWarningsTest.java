@@ -5,8 +5,10 @@
 package io.github.election4j.core.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
@@ -16,6 +18,7 @@ import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.machine.SlowRestart;
 import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.core.replicas.explain.Caution;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerReply.HeartbeatReply;
@@ -52,7 +55,8 @@ class SilenceWarningsTest {
   private final LeaderSilence leader = new LeaderSilence(50, () -> LONG_NANOS, clock.nanoTime());
   private final List<String> warnings = new ArrayList<>();
   private final List<String> infos = new ArrayList<>();
-  private final HealthCheck health = new HealthCheck(() -> SELF, 77, 1, clock, peers, leader);
+  private final HealthCheck health =
+      new HealthCheck(() -> SELF, 77, ElectionSettings.DEFAULTS, clock, peers, leader);
   private final SilenceWarnings silence =
       new SilenceWarnings(
           () -> SELF,
@@ -136,6 +140,21 @@ class SilenceWarningsTest {
       reply();
       assertEquals(outage, warnings.size());
     }
+  }
+
+  @Test
+  @DisplayName("A replica does not advise members move, which replicas refuse")
+  void replicaHasMoved() {
+    health.setReplica(new QuietReplica());
+    lead();
+    refuseFor(SLOW - 1);
+    peers
+        .find("b")
+        .orElseThrow()
+        .onRequest(new Sender("b", 1, 77), "elsewhere", Verdict.GRANTED, clock.nanoTime());
+    refuseFor(2);
+    assertTrue(warnings.getFirst().startsWith("No reply from b"), warnings::toString);
+    assertFalse(warnings.getFirst().contains("members move"), warnings::toString);
   }
 
   @Test
@@ -247,5 +266,32 @@ class SilenceWarningsTest {
     }
 
     assertEquals(List.of(), warnings);
+  }
+
+  private static final class QuietReplica implements ReplicaCondition {
+    @Override
+    public String progress() {
+      return "";
+    }
+
+    @Override
+    public long bootstrapWaitNanos() {
+      return 0;
+    }
+
+    @Override
+    public List<Caution> cautions() {
+      return List.of();
+    }
+
+    @Override
+    public boolean isStalled() {
+      return false;
+    }
+
+    @Override
+    public boolean isAlone() {
+      return false;
+    }
   }
 }

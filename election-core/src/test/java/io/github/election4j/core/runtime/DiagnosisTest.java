@@ -196,12 +196,14 @@ class DiagnosisTest {
   @DisplayName(
       "A member warns if the member list passed at startup differs from its stored configuration")
   void givenAndOnRecord() {
-    try (Election first = sole("place-1").start()) {
+    Path state = directory.resolve("my state");
+    try (Election first = sole("place-1", state).start()) {
       // Before its list is confirmed another one that is given counts.
       Await.until("its list is confirmed", () -> first.status().configurationId().version() > 1);
     }
     Recorder recorder = new Recorder();
-    try (Election second = sole("place-2").member("b", "place-3").listener(recorder).start()) {
+    try (Election second =
+        sole("place-2", state).member("b", "place-3").listener(recorder).start()) {
       Await.until(
           "it warns of both",
           () ->
@@ -213,8 +215,9 @@ class DiagnosisTest {
           told,
           "The members given at the start (a=place-2 b=place-3) are ignored",
           "(a=place-1). Correct the options",
-          "election members set a=place-2 b=place-3 --member a=place-1",
-          "election recover --state " + PlainText.argument(directory.toString()),
+          "election members set a=place-2 b=place-3 --member LEADER=HOST:PORT",
+          "makes new members voters with priority 1",
+          "election recover --state " + PlainText.argument(state.toString()),
           "This member was started with the address place-2, but in configuration ",
           " the others connect to place-1");
       assertTrue(second.leader().stream().allMatch(leader -> leader.id().equals("a")));
@@ -259,11 +262,15 @@ class DiagnosisTest {
   }
 
   private ElectionBuilder sole(String address) {
+    return sole(address, directory);
+  }
+
+  private ElectionBuilder sole(String address, Path state) {
     return Election.builder("a")
         .settings(Clusters.QUICK)
         .transport(network.transport())
         .member("a", address)
-        .stateDirectory(directory);
+        .stateDirectory(state);
   }
 
   /** Whose leader stays, so that it can be asked for what it alone knows. */

@@ -60,26 +60,49 @@ class ManyGroupsLogTest {
       "A process with many groups merges their warnings about outdated bootstrap options into a few"
           + " lines")
   void outgrownFounder() throws Exception {
+    List<String> lines = linesUntilCount("bootstrap a second cluster");
+
+    assertTrue(lines.size() < GROUPS / 10, lines::toString);
+    assertTrue(lines.getLast().contains("more in other groups"), lines::toString);
+  }
+
+  @Test
+  @DisplayName(
+      "A witness that syncMembers lets lead in many groups warns in a few lines, which name"
+          + " --groups")
+  void promotedWitness() throws Exception {
+    List<String> lines = linesUntilCount("was started with priority 0");
+
+    assertTrue(lines.size() < GROUPS / 10, lines::toString);
+    assertTrue(lines.getFirst().contains(" --priority 0 --group g"), lines::toString);
+    assertTrue(lines.getLast().contains(" --priority 0 --groups FILE --member"), lines::toString);
+  }
+
+  /**
+   * Returns the lines of {@link OutgrownGroups} with {@code text}, up to the first count of them.
+   */
+  private static List<String> linesUntilCount(String text) throws Exception {
     Process process = OtherJvm.start(OutgrownGroups.class, List.of());
     try (BufferedReader output = process.inputReader()) {
       List<String> lines = new ArrayList<>();
       for (String line = output.readLine(); line != null; line = output.readLine()) {
-        if (line.contains("bootstrap a second cluster")) {
+        if (line.contains(text)) {
           lines.add(line);
           if (line.contains("more in other groups")) {
             break;
           }
         }
       }
-      assertTrue(lines.size() < GROUPS / 10, lines::toString);
-      assertTrue(String.join("", lines).contains("more in other groups"), lines::toString);
-      assertTrue(lines.stream().allMatch(line -> line.contains("member=a ")), lines::toString);
+      return lines;
     } finally {
       process.destroyForcibly();
     }
   }
 
-  /** Adds a voter to each group of a sole founder, and runs for a minute unless it is killed. */
+  /**
+   * Adds a member that was started with priority 0 to each group of a sole founder, as an ordinary
+   * voter. Runs for a minute unless it is killed.
+   */
   static final class OutgrownGroups {
 
     private OutgrownGroups() {}
@@ -94,6 +117,7 @@ class ManyGroupsLogTest {
               .settings(Clusters.settings(100, 400, 500, 400))
               .group(group)
               .joining("b-" + group)
+              .priority(0)
               .transport(network.transport())
               .volatileVotes()
               .rehearse(false)

@@ -222,7 +222,7 @@ class StatusVerdictTest {
      * Every story has three voters and two members that may lead, so nothing warrants a caution.
      */
     private boolean passesCheck(List<MemberAnswer> answers) {
-      ClusterReport report = new ClusterReport(answers);
+      ClusterReport report = new ClusterReport("default", answers);
       assertEquals(List.of(), VoterCheck.cautions(report));
       return VoterCheck.missing(report, members).isEmpty();
     }

@@ -1,0 +1,85 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.settings;
+
+import io.github.election4j.Member;
+import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.PlainText;
+import java.util.List;
+
+/**
+ * Builds the {@code election members} commands that messages of the library and of the command
+ * advise for one group. An operator copies such a command, and an omitted option can do harm
+ * without an error: without {@code --priority}, {@code members add} lets a witness lead, and
+ * without {@code --group} it changes the group {@code default}.
+ */
+public record AdvisedCommands(String group) {
+
+  /** The leader can change before the operator runs a command, so the operator names it. */
+  private static final String LEADER = " --member LEADER=HOST:PORT";
+
+  /** Returns the command that adds {@code member}, or gives an existing member that role. */
+  public String add(Member member) {
+    return members("add " + entry(member) + role(member));
+  }
+
+  /** Returns the command that makes {@code stored} a voter, and keeps its priority. */
+  public String addVoter(ConfigurationMember stored) {
+    return add(Member.of(stored.id(), stored.address()).withPriority(stored.priority()));
+  }
+
+  /**
+   * Returns the advice to add a new member. The advice says what the member becomes, because the
+   * options of a joining member need not show the role that the operator intends.
+   */
+  public String adviceToAdd(Member member) {
+    return "To add it (as a voter with priority 1, unless you give --priority or --observer), run on the leader's machine: %s"
+        .formatted(add(member));
+  }
+
+  public String replace(Member member) {
+    return members("replace " + member.id() + " " + entry(member) + role(member));
+  }
+
+  public String move(Member member) {
+    return members("move " + entry(member));
+  }
+
+  public String set(List<Member> wanted) {
+    return members("set " + String.join(" ", wanted.stream().map(this::entry).toList()));
+  }
+
+  /**
+   * Rewrites the commands in one group's message for a line that stands for many groups. A priority
+   * above 0 is omitted, because it usually differs between the groups, and with {@code --groups}
+   * the command assigns such priorities itself.
+   */
+  public static String forManyGroups(String text) {
+    String options = "( --priority [1-9]\\d*)?( --observer)?( --group \\S+)?";
+    return text.replaceAll(options + LEADER, "$2 --groups FILE" + LEADER);
+  }
+
+  private String members(String words) {
+    return "election members " + words + groupOption() + LEADER;
+  }
+
+  public String groupOption() {
+    return group.equals("default") ? "" : " --group " + group;
+  }
+
+  private static String role(Member member) {
+    return (member.priority() == Member.DEFAULT_PRIORITY ? "" : " --priority " + member.priority())
+        + (member.voter() ? "" : " --observer");
+  }
+
+  /**
+   * Quoted, because a shell takes the brackets of an IPv6 address for a pattern. The address is
+   * empty if the members hide it from this machine.
+   */
+  private String entry(Member member) {
+    String address = member.address().isEmpty() ? "HOST:PORT" : member.address();
+    return PlainText.argument(member.id() + "=" + address);
+  }
+}

@@ -1,0 +1,342 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.cli.operator;
+
+import static io.github.election4j.cli.testkit.Golden.assertWording;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Election;
+import io.github.election4j.ElectionBuilder;
+import io.github.election4j.ElectionSettings.AllowAdmin;
+import io.github.election4j.Member;
+import io.github.election4j.cli.console.CommandLine;
+import io.github.election4j.cli.console.Terminal;
+import io.github.election4j.cli.member.RunSubcommand;
+import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Commands;
+import io.github.election4j.cli.testkit.StallProof;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** The members are {@code a}, {@code b} and the witness {@code w}, in groups other than default. */
+@DisplayName("The command's warnings and advice for a witness")
+@Execution(ExecutionMode.CONCURRENT)
+class WitnessTest {
+
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
+
+  private static final String LEADER = "--member LEADER=HOST:PORT";
+  private static final Pattern ADVICE = Pattern.compile("election (members \\w+ .*?) " + LEADER);
+  private static final String CAUTION = "'w' was started with priority 0";
+
+  private final Map<String, Member> members = new TreeMap<>();
+  private final Map<String, List<Election>> running = new TreeMap<>();
+
+  @TempDir private Path folder;
+  private List<String> groups = List.of("orders");
+
+  /** The text of each stream has its wrapped lines joined. */
+  private record Result(int status, String output, String messages) {}
+
+  @BeforeEach
+  void chooseAddresses() throws Exception {
+    for (String id : List.of("a", "b", "d", "w")) {
+      members.put(id, Member.of(id, FreePorts.nextAddress()));
+    }
+  }
+
+  @AfterEach
+  void closeAll() {
+    Election.closeAll(running.values().stream().flatMap(List::stream).toList());
+  }
+
+  private Member member(String id) {
+    return requireNonNull(members.get(id));
+  }
+
+  private String entry(String id) {
+    return id + "=" + member(id).address();
+  }
+
+  private void start(String id, String disk, UnaryOperator<ElectionBuilder> describe) {
+    List<ElectionBuilder> builders = new ArrayList<>();
+    for (String group : groups) {
+      ElectionBuilder builder =
+          StallProof.member(id).group(group).stateDirectory(folder.resolve(disk));
+      builders.add(describe.apply(id.equals("w") ? builder.priority(0) : builder));
+    }
+    running.put(id, Election.startAll(builders));
+  }
+
+  private ElectionBuilder founder(ElectionBuilder builder) {
+    return builder.members(List.of(member("a"), member("b"), member("w")));
+  }
+
+  private void join(String id, String disk) {
+    start(id, disk, builder -> builder.joining(member(id).address()));
+  }
+
+  private void stop(String id) {
+    Election.closeAll(requireNonNull(running.remove(id)));
+  }
+
+  /** Starts the witness first, because until the bootstrap its own list gives it priority 1. */
+  private void bootstrap() {
+    start("w", "w", this::founder);
+    assertNoCaution(ask("status"));
+    start("a", "a", this::founder);
+    start("b", "b", this::founder);
+    settleWithoutCaution();
+  }
+
+  private void settleWithoutCaution() {
+    Await.until(
+        "a member can be stopped",
+        () -> assertNoCaution(ask("status --all")).status() == 0,
+        () -> ask("status --all"));
+  }
+
+  private Result assertNoCaution(Result status) {
+    assertFalse(status.output().contains(CAUTION), status::toString);
+    return status;
+  }
+
+  private Result run(String line) {
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    ByteArrayOutputStream messages = new ByteArrayOutputStream();
+    CommandLine commandLine =
+        new CommandLine(
+            List.of(new MembersSubcommand(), new StatusSubcommand(), new RunSubcommand()),
+            new Terminal(output, messages),
+            Map.of());
+    List<String> words = List.of(line.split(" "));
+    int status =
+        line.startsWith("run ")
+            ? Commands.run(commandLine, words)
+            : Commands.runPatiently(commandLine, words);
+    return new Result(status, joined(output), joined(messages));
+  }
+
+  private static String joined(ByteArrayOutputStream text) {
+    return text.toString(UTF_8).replaceAll("\\n  +", " ");
+  }
+
+  private String memberOptions() {
+    return running.keySet().stream()
+        .map(id -> " --member " + entry(id))
+        .collect(Collectors.joining());
+  }
+
+  private String groupOptions() {
+    return groups.stream().map(" --group "::concat).collect(Collectors.joining());
+  }
+
+  private Result ask(String words) {
+    return run(words + groupOptions() + memberOptions());
+  }
+
+  /** Runs the last command in {@code message}, with nothing but its placeholders filled in. */
+  private void follow(String message) {
+    String command =
+        ADVICE
+            .matcher(message)
+            .results()
+            .reduce((first, last) -> last)
+            .orElseThrow(() -> new AssertionError(message))
+            .group(1);
+    Result result = run(command.replace(" --groups FILE", groupOptions()) + memberOptions());
+    assertEquals(0, result.status(), result::toString);
+    assertEquals("", result.messages());
+  }
+
+  private String awaitCaution() {
+    Await.until(
+        "status warns", () -> ask("status").output().contains(CAUTION), () -> ask("status"));
+    return ask("status")
+        .output()
+        .lines()
+        .filter(line -> line.contains(CAUTION))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void assertStillWitness() {
+    settleWithoutCaution();
+    for (Election election : requireNonNull(running.get("w"))) {
+      Await.until(
+          "it is a witness",
+          () -> election.status().members().contains(member("w").withPriority(0)),
+          election::status);
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "A bare members add says that it resets a witness, and status warns until its advice is"
+          + " followed")
+  void bareAdd() {
+    bootstrap();
+
+    Result added = ask("members add " + entry("w"));
+
+    assertEquals(0, added.status(), added::toString);
+    assertWording("members: add resets a priority", added.messages());
+    String caution = awaitCaution();
+    assertWording("status: a witness may lead", caution);
+    Await.until("the check passes", () -> ask("status --all").status() == 0);
+    follow(caution);
+    assertStillWitness();
+  }
+
+  @Test
+  @DisplayName(
+      "members add says nothing of priorities for a new member, an ordinary member or a refusal")
+  void ordinaryAdd() {
+    bootstrap();
+    join("d", "d");
+    for (String id : List.of("d", "b")) {
+      assertEquals("", ask("members add " + entry(id)).messages());
+    }
+    Result refused = ask("members add w=" + member("d").address());
+    assertEquals(1, refused.status());
+    assertFalse(refused.messages().contains("priority"), refused::toString);
+  }
+
+  @Test
+  @DisplayName(
+      "status warns of a witness that syncMembers has promoted, even without its peer report")
+  void syncMembers() {
+    bootstrap();
+    stop("w");
+    start("w", "w", builder -> founder(builder).allowAdmin(AllowAdmin.NONE));
+    List<Member> supplied = List.of(member("a"), member("b"), member("w"));
+
+    running
+        .values()
+        .forEach(each -> each.getFirst().syncMembers(() -> supplied, Duration.ofMillis(50)));
+
+    assertTrue(awaitCaution().contains(" --priority 0 --group orders "));
+  }
+
+  @Test
+  @DisplayName(
+      "With many groups, a spread keeps the witness, and one caution names --groups after a bare"
+          + " add")
+  void manyGroups() {
+    groups = List.of("default", "orders", "stock");
+    bootstrap();
+    assertEquals(0, ask("members spread").status());
+    assertStillWitness();
+    assertEquals("", ask("members add " + entry("b")).messages());
+
+    assertWording("members: add resets a priority", ask("members add " + entry("w")).messages());
+
+    Await.until("all groups warn", () -> awaitCaution().contains("in 3 of 3 groups"));
+    follow(awaitCaution());
+    assertStillWitness();
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("A rolling restart, and the advised replacement after a lost disk, cause no caution")
+  void restartAndLostDisk() {
+    bootstrap();
+    for (String id : List.of("w", "a", "b")) {
+      stop(id);
+      start(id, id, this::founder);
+      settleWithoutCaution();
+    }
+
+    stop("w");
+    join("w", "new");
+    Await.until(
+        "it has no vote",
+        () -> assertNoCaution(ask("status --all")).output().contains("'w' has no vote"));
+    follow(ask("status --all").output());
+
+    assertStillWitness();
+  }
+
+  @Test
+  @DisplayName("The advice after the replacement of another initial member keeps the witness")
+  void afterReplacement() {
+    bootstrap();
+    join("d", "d");
+    assertEquals(0, ask("members replace b " + entry("d")).status());
+    stop("b");
+    Await.until(
+        "it is advised to join",
+        () -> ask("status").output().matches("(?s).*'w' could [^\\n]* only itself in --member.*"));
+    stop("w");
+
+    String list = Stream.of("a", "b", "w").map(this::entry).collect(Collectors.joining(","));
+    Result refused =
+        run(
+            "run --check --id w --state state --group orders --priority 0 --joining --member "
+                + list);
+    assertWording("run: joining with the old members", refused.messages());
+    join("w", "w");
+    follow(refused.messages());
+
+    assertStillWitness();
+  }
+
+  @Test
+  @DisplayName("The advice after a members replace that has timed out keeps the witness")
+  void afterTimeout() {
+    bootstrap();
+    stop("w");
+    String replace = "members replace w " + entry("w") + " --priority 0";
+    Await.until(
+        "the repetition is refused",
+        () -> ask(replace + " --timeout 2s").messages().contains("is an observer"));
+    String refusal = ask(replace).messages();
+    Matcher ofStatus = ADVICE.matcher(ask("status --all").output());
+    assertTrue(ofStatus.find() && refusal.contains(ofStatus.group()), refusal);
+
+    join("w", "new");
+    follow(refusal);
+
+    assertStillWitness();
+  }
+
+  @Test
+  @DisplayName("The advice of status --all for a joining witness adds it as a witness")
+  void joining() {
+    bootstrap();
+    assertEquals(0, ask("members remove w").status());
+    stop("w");
+    join("w", "new");
+
+    follow(ask("status --all").output());
+
+    assertStillWitness();
+  }
+}
