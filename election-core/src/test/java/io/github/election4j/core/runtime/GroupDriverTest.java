@@ -129,7 +129,7 @@ class GroupDriverTest {
             new AssertionError("a fault on purpose") {
               private static final long serialVersionUID = 1L;
 
-              /** The driver reads the message before it publishes the failure. */
+              // The driver reads the message before it publishes the failure.
               @Override
               public String getMessage() {
                 if (member.role() != Role.FAILED) {
