@@ -51,12 +51,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each source gets its variables and its directory from the test, never from the machine. */
 @Timeout(60)
+@Isolated("one test removes a security provider from the JVM")
 @DisplayName("The Kubernetes pod source")
 class KubernetesPodSourceTest {
 
@@ -325,7 +327,6 @@ class KubernetesPodSourceTest {
     server.present(authority.issue("127.0.0.2"));
     assertFalse(assertFails("is not trusted", this::list).contains("jdk.crypto.ec"));
 
-    // The tests of this module run one after another, so no other test misses the provider.
     Provider curves = Security.getProvider("SunEC");
     int position = List.of(Security.getProviders()).indexOf(curves) + 1;
     Security.removeProvider(curves.getName());
