@@ -51,14 +51,23 @@ public record AdvisedCommands(String group) {
     return members("set " + String.join(" ", wanted.stream().map(this::entry).toList()));
   }
 
-  /**
-   * Rewrites the commands in one group's message for a line that stands for many groups. A priority
-   * above 0 is omitted, because it usually differs between the groups, and with {@code --groups}
-   * the command assigns such priorities itself.
-   */
+  /** Rewrites the commands in one group's message for a line that stands for many groups. */
   public static String forManyGroups(String text) {
-    String options = "( --priority [1-9]\\d*)?( --observer)?( --group \\S+)?";
-    return text.replaceAll(options + LEADER, "$2 --groups FILE" + LEADER);
+    String many = text.replaceAll("( --group \\S+|(?<!FILE))" + LEADER, " --groups FILE" + LEADER);
+    return many.equals(text) ? text : many + " (list only these groups in FILE)";
+  }
+
+  /**
+   * As {@link #forManyGroups}, but without a priority above 0, for groups in which that priority
+   * may differ. With {@code --groups}, the command then assigns the priorities itself.
+   */
+  public static String withoutRank(String text) {
+    return forManyGroups(text).replaceAll(" --priority [1-9]\\d*(?=( --observer)? --groups )", "");
+  }
+
+  /** Returns the line for two groups, which keeps a priority that both messages advise. */
+  public static String merge(String one, String other) {
+    return forManyGroups(one).equals(forManyGroups(other)) ? forManyGroups(one) : withoutRank(one);
   }
 
   private String members(String words) {

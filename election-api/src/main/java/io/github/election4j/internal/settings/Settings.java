@@ -160,9 +160,8 @@ public final class Settings {
           new Setting(
                   BEHAVIOUR,
                   "priority N",
-                  "election priority at the first start of the cluster: higher values are"
-                      + " preferred, and a member with 0 does not lead; to change it later, use"
-                      + " election members add")
+                  "election priority at the cluster's first start; later, use election members add."
+                      + " Higher values are preferred, and a member with 0 does not lead")
               .reads(
                   SettingValues.wholeNumber(0, WireLimits.MAX_PRIORITY), ElectionBuilder::priority)
               .shows(builder -> Integer.toString(Member.DEFAULT_PRIORITY)),

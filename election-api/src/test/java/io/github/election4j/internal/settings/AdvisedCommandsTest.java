@@ -56,18 +56,21 @@ class AdvisedCommandsTest {
   }
 
   @Test
-  @DisplayName(
-      "A command for many groups names --groups, and keeps the role of a witness or an observer")
+  @DisplayName("A line for many groups names --groups, and keeps a role that all its groups share")
   void manyGroups() {
-    for (AdvisedCommands commands : List.of(plain, orders)) {
-      assertCommand(
-          "add w=h:1 --priority 0 --groups FILE",
-          AdvisedCommands.forManyGroups(commands.add(W.withPriority(0))));
-      assertCommand(
-          "replace w w=h:1 --observer --groups FILE",
-          AdvisedCommands.forManyGroups(commands.replace(W.withPriority(10).asObserver())));
-    }
-    String other = "restart it with only itself in --member, and the same --group g";
-    assertEquals(other, AdvisedCommands.forManyGroups(other));
+    String rest = " --groups FILE" + LEADER + " (list only these groups in FILE)";
+    Member five = W.withPriority(5).asObserver();
+    String same = AdvisedCommands.merge(plain.add(five), orders.add(five));
+
+    assertEquals("election members add w=h:1 --priority 5 --observer" + rest, same);
+    assertEquals(same, AdvisedCommands.merge(same, orders.add(five)));
+    assertEquals(
+        "election members add w=h:1 --observer" + rest,
+        AdvisedCommands.merge(same, orders.add(five.withPriority(2))));
+    assertEquals(
+        "election members replace w w=h:1 --priority 0" + rest,
+        AdvisedCommands.withoutRank(orders.replace(W.withPriority(0))));
+    String other = "restart it with --priority 2, only itself in --member, and the same --group g";
+    assertEquals(other, AdvisedCommands.withoutRank(other));
   }
 }

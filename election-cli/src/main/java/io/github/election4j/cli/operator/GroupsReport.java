@@ -156,8 +156,8 @@ final class GroupsReport {
   }
 
   /**
-   * Merges the messages of different groups that differ at most in the group of an advised command.
-   * Returns one line per distinct message, prefixed with the affected groups.
+   * Merges the messages of different groups that differ at most in the options of an advised
+   * command. Returns one line per distinct message, prefixed with the affected groups.
    */
   private List<String> merged(Function<Group, List<String>> sentences) {
     Map<String, List<String>> groupsBySentence = new LinkedHashMap<>();
@@ -165,9 +165,9 @@ final class GroupsReport {
     groups.forEach(
         (name, group) -> {
           for (String sentence : sentences.apply(group)) {
-            String ofMany = AdvisedCommands.forManyGroups(sentence);
+            String ofMany = AdvisedCommands.withoutRank(sentence);
             groupsBySentence.computeIfAbsent(ofMany, unused -> new ArrayList<>()).add(name);
-            shown.merge(ofMany, sentence, (first, second) -> ofMany);
+            shown.merge(ofMany, sentence, AdvisedCommands::merge);
           }
         });
     List<String> lines = new ArrayList<>();

@@ -30,6 +30,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Lists or changes the members of many groups. {@link Client#inEach} limits how many groups are
@@ -250,14 +251,14 @@ final class ManyGroups {
     for (List<Map.Entry<String, Answer>> entries : alike.values()) {
       List<String> names = entries.stream().limit(NAMED_GROUPS).map(Map.Entry::getKey).toList();
       int more = entries.size() - names.size();
-      String detail = entries.getFirst().getValue().detail();
+      Stream<String> details = entries.stream().map(entry -> entry.getValue().detail());
       terminal.printMessage(
           Table.fit(
               "election members: %s%s: %s"
                   .formatted(
                       String.join(", ", names),
                       more == 0 ? "" : " and %d more".formatted(more),
-                      entries.size() == 1 ? detail : AdvisedCommands.forManyGroups(detail)),
+                      details.reduce(AdvisedCommands::merge).orElseThrow()),
               2));
     }
   }

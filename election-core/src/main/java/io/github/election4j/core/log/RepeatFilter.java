@@ -62,7 +62,7 @@ final class RepeatFilter {
           new Source(Source.UNKNOWN, first.source().member(), Source.NO_TERM),
           () ->
               "%d more in other groups (listed at DEBUG), like: %s"
-                  .formatted(others, AdvisedCommands.forManyGroups(first.text().get())));
+                  .formatted(others, AdvisedCommands.withoutRank(first.text().get())));
     }
   }
 

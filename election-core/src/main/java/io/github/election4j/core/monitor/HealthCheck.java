@@ -47,7 +47,7 @@ final class HealthCheck {
   /**
    * A replica changes its identity when it starts again, so {@link #identity} says nothing of it.
    */
-  private volatile boolean replica;
+  volatile boolean replica;
 
   private volatile Supplier<List<Caution>> cautions = List::of;
   private volatile long bootstrapWaitNanos;
@@ -78,10 +78,6 @@ final class HealthCheck {
     setFounderSearch(condition::progress);
     cautions = condition::cautions;
     bootstrapWaitNanos = condition.bootstrapWaitNanos();
-  }
-
-  boolean isReplica() {
-    return replica;
   }
 
   /** Zero unless this member is a replica. */

@@ -9,7 +9,6 @@ import static java.util.Objects.requireNonNullElse;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus.Kind;
 import io.github.election4j.PeerStatus.Trouble;
-import io.github.election4j.core.machine.BootstrapMessages;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.replicas.facts.Silence;
 import io.github.election4j.internal.settings.AdvisedCommands;
@@ -82,11 +81,12 @@ public final class PeerTroubles {
     };
   }
 
+  /** The text is short, so that its command fits into {@code PeerReport.MAX_TROUBLE_BYTES}. */
   private static Optional<Trouble> otherDisk(AdvisedCommands commands, ConfigurationMember member) {
     return trouble(
         Kind.OTHER_DISK,
-        "no vote: its state directory is not the one that the cluster has on record. "
-            + BootstrapMessages.otherDiskAdvice(commands, Configurations.member(member)));
+        "no vote: wrong state directory. Attach the original (never a backup), or run on the leader's machine: %s"
+            .formatted(commands.replace(Configurations.member(member))));
   }
 
   private static Optional<Trouble> ofVerdictReceived(
@@ -103,8 +103,7 @@ public final class PeerTroubles {
       case NOT_A_MEMBER ->
           trouble(
               Kind.NOT_A_MEMBER,
-              "it does not know this member, which may have been removed on purpose. "
-                  + commands.adviceToAdd(self));
+              "it does not know this member, or has removed it. " + commands.adviceToAdd(self));
       case NOT_A_VOTER -> trouble(Kind.OTHER, "it is a non-voting member");
       default -> Optional.empty();
     };

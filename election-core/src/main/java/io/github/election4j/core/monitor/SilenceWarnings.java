@@ -154,7 +154,7 @@ final class SilenceWarnings {
           "no reply from " + member.id(),
           OperatorMessages.noReply(health.peer(member, nowNanos), failingNanos)
               + peer.originWhileFailing()
-                  .filter(origin -> !health.isReplica())
+                  .filter(origin -> !health.replica)
                   .map(origin -> OperatorMessages.moved(health.commands, member.id(), origin))
                   .orElse(""));
     } else if (silent && view.role() == Role.LEADER && !missing.containsKey(peer)) {

@@ -5,6 +5,7 @@
 package io.github.election4j.core.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus.Kind;
@@ -14,6 +15,7 @@ import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerReport;
 import io.github.election4j.wire.ReplyHeader;
 import io.github.election4j.wire.ReplyHeader.Hints;
 import io.github.election4j.wire.Sender;
@@ -220,5 +222,26 @@ class PeerStatsTest {
 
   private static IOException wrap(Exception cause) {
     return (IOException) new ConnectException(cause.getMessage()).initCause(cause);
+  }
+
+  @Test
+  @DisplayName(
+      "The advice on a peer's wrong state directory fits into a peer report with long names")
+  void adviceFits() {
+    String host = "election-2.election.billing.svc";
+    ConfigurationMember witness = new ConfigurationMember(host, host + ":7400", 0, true, 5);
+    stats.onRequest(new Sender(host, 1, 6), "there", Verdict.WRONG_IDENTITY, 0);
+
+    String detail =
+        PeerTroubles.of(
+                new AdvisedCommands("billing-nightly-invoice-export"),
+                Member.of("a", "place-1"),
+                witness,
+                stats)
+            .orElseThrow()
+            .detail();
+
+    assertTrue(detail.contains(" --priority 0 --group billing-nightly-invoice-export "), detail);
+    assertTrue(detail.length() <= PeerReport.MAX_TROUBLE_BYTES, detail);
   }
 }
