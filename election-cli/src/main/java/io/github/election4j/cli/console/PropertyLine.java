@@ -62,8 +62,9 @@ record PropertyLine(int number, String key, List<String> parts, int blankAfterBa
   }
 
   private static PropertyLine of(int number, List<String> parts, int blankAfterBackslash) {
-    Matcher key = KEY.matcher(String.join("", parts));
-    String name = key.lookingAt() ? WrittenText.strip(unescape(key.group(1))) : "";
+    // Every part of KEY is optional, so it matches at the start of any text.
+    MatchResult key = KEY.matcher(String.join("", parts)).results().findFirst().orElseThrow();
+    String name = WrittenText.strip(unescape(key.group(1)));
     List<String> value = new ArrayList<>();
     int toSkip = key.end();
     for (String part : parts) {

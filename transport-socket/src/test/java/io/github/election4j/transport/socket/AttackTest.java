@@ -46,7 +46,7 @@ class AttackTest {
   }
 
   private static long over(Node node, Limit limit) {
-    return node.provider.rejections().overLimit(limit);
+    return Resources.overLimit(node.provider.rejections(), limit);
   }
 
   private static byte[] heartbeat(long round) {

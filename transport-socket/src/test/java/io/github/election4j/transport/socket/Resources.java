@@ -4,8 +4,12 @@
  */
 package io.github.election4j.transport.socket;
 
+import static java.util.Objects.requireNonNull;
+
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.io.NioInternals;
+import io.github.election4j.transport.socket.limit.Limit;
+import io.github.election4j.transport.socket.limit.Rejections;
 import io.github.election4j.transport.socket.tls.TlsInternals;
 import io.github.election4j.transport.socket.wiring.Endpoint;
 import java.util.ArrayList;
@@ -19,6 +23,11 @@ final class Resources {
   /** The sockets of its port, including the one that listens. */
   static int sockets(Endpoint endpoint) {
     return NioInternals.sockets(endpoint.port().loop());
+  }
+
+  /** Returns the counter of a limit, under the name that operators read. */
+  static long overLimit(Rejections rejections, Limit limit) {
+    return requireNonNull(rejections.counters().get("over-limit-" + limit.counter()));
   }
 
   static List<String> threads(Endpoint endpoint) {

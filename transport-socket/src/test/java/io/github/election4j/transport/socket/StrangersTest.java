@@ -93,10 +93,12 @@ class StrangersTest {
   private static void expectOverLimit(Node node, Limit limit, long count) throws Exception {
     Await.until(
         "%d are counted: %s".formatted(count, node.provider.rejections().counters()),
-        () -> node.provider.rejections().overLimit(limit) == count);
+        () -> Resources.overLimit(node.provider.rejections(), limit) == count);
     for (Limit other : Limit.values()) {
       assertEquals(
-          other == limit ? count : 0, node.provider.rejections().overLimit(other), other.counter());
+          other == limit ? count : 0,
+          Resources.overLimit(node.provider.rejections(), other),
+          other.counter());
     }
   }
 
@@ -339,7 +341,7 @@ class StrangersTest {
     assertEquals(
         1 + 16 + 1 + 1,
         logger.levels.stream().filter(level -> level == Logger.Level.WARNING).count());
-    assertEquals(100, rejections.overLimit(Limit.HANDSHAKES));
-    assertEquals(100, rejections.overLimit(Limit.IDLE_TIME));
+    assertEquals(100, Resources.overLimit(rejections, Limit.HANDSHAKES));
+    assertEquals(100, Resources.overLimit(rejections, Limit.IDLE_TIME));
   }
 }

@@ -184,7 +184,7 @@ class VirtualTimeTest {
     assertEquals(0, called.rejections().turnedAway());
     network.advance(Duration.ofMillis(2));
 
-    assertEquals(1, called.rejections().overLimit(Limit.HANDSHAKE_TIME));
+    assertEquals(1, Resources.overLimit(called.rejections(), Limit.HANDSHAKE_TIME));
     assertEquals(1, called.rejections().turnedAway());
     assertEquals(0, called.rejections().accepted());
   }

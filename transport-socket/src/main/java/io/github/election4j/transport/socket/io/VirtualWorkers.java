@@ -6,7 +6,6 @@ package io.github.election4j.transport.socket.io;
 
 import io.github.election4j.transport.socket.log.SharedThreads;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -52,9 +51,5 @@ final class VirtualWorkers implements Workers {
   @Override
   public void interruptAll() {
     running.forEach(Thread::interrupt);
-  }
-
-  List<Thread> running() {
-    return List.copyOf(running);
   }
 }

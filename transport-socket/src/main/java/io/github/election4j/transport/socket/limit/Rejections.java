@@ -87,10 +87,6 @@ public final class Rejections {
     return count(REQUESTS).sum();
   }
 
-  public long overLimit(Limit limit) {
-    return count(OVER_LIMIT + limit.counter()).sum();
-  }
-
   /** Logs one warning per subject, however many transports are opened. */
   public void warnOnce(String subject, String warning) {
     if (warnedSubjects.add(subject)) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -68,11 +69,17 @@ public final class NioInternals {
     return ((NioEventLoop) loop).turns();
   }
 
-  /** The names of the threads that run. */
+  /** The name of the loop's thread if it runs, and "workers" if any worker runs. */
   public static List<String> threads(EventLoop loop, Workers workers) {
-    return Stream.concat(
-            ((NioEventLoop) loop).runningThread().stream(),
-            ((VirtualWorkers) workers).running().stream().map(Thread::getName))
-        .toList();
+    try {
+      boolean idle = workers.awaitIdle(Deadline.after(Clock.SYSTEM, Duration.ZERO));
+      return Stream.concat(
+              ((NioEventLoop) loop).runningThread().stream(),
+              idle ? Stream.empty() : Stream.of("workers"))
+          .toList();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(interrupted);
+    }
   }
 }
