@@ -26,6 +26,10 @@ interface NameUse {
 
   default void onStarted(Run run) {}
 
+  /**
+   * By default only releases the name, as {@link #onRefused} does, because a call that belongs to
+   * no scheduled job has no outcome to record.
+   */
   default void onEnded(Run run, Optional<Throwable> thrown) {
     onRefused();
   }

@@ -249,6 +249,8 @@ final class LeaderDuties {
     // For an ineligible peer, a gap of 0 resets steadySinceNanos with every reply. So yieldAfter
     // counts only the time since the peer became eligible.
     long gap = state.isEligible(peer) ? state.timing().minElectionNanos() : 0;
+    // A granted heartbeat's reply has a leader hint only if the peer is not eligible (see
+    // SenderCheck.header). A reply that a later reply has overtaken must not undo that information.
     if (!leading.progress().hasAckedAfter(round.get().number(), peer)) {
       state.setEligible(peer, reply.header().hints().leader().isEmpty());
     }
@@ -285,6 +287,9 @@ final class LeaderDuties {
             leading
                 .progress()
                 .withBeats(beats, state.timing().minElectionNanos(), state.settings)));
+    // The transport has sent the beats, so this round is only recorded, at the time of the latest
+    // beat. That renews the leader's promise to itself as a round of plain heartbeats does, and
+    // sendHeartbeatsSoon counts its pause from that time.
     beginRound(latest, leading.progress().heartbeatDueNanos());
     renewLease(nowNanos);
   }

@@ -59,8 +59,18 @@ final class SenderCheck {
 
   /**
    * Returns {@code GRANTED} if a request may be processed, and otherwise the verdict with which to
-   * refuse it. As a side effect, records whether the sender has the same list of initial members as
-   * this node.
+   * refuse it.
+   *
+   * <p>The check can change this node's state, even if the request is then refused. It records
+   * whether the sender has the same list of initial members, and it replaces this node's
+   * configuration in these cases:
+   *
+   * <ul>
+   *   <li>A replica adopts the list of initial members that the proposer shows.
+   *   <li>An initial member discards its list for an existing cluster of another origin.
+   *   <li>A sole voter is shown a newer configuration.
+   *   <li>An initial member that has lost its disk is shown the configuration of its cluster.
+   * </ul>
    */
   Verdict check(PeerRequest request, Input.Caller caller, long nowNanos) {
     Sender sender = request.header().sender();

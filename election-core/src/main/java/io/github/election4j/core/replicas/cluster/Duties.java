@@ -71,8 +71,9 @@ public final class Duties {
   }
 
   /**
-   * Whether the leader keeps its lease without this replica. Two voters cannot rely on each other
-   * here, because each has been leaving for longer than a report stays fresh.
+   * Whether the leader keeps its lease without this replica. Two closing voters cannot each count
+   * the other as staying: by the time {@link #isKeptByLeader} holds for a replica, every report
+   * that it gave before its close has expired, and its later reports say {@code LEAVING}.
    */
   private static boolean isDispensable(Situation situation, AddressBook book) {
     NodeStatus status = situation.status();
