@@ -61,23 +61,26 @@ import java.util.function.Supplier;
  * elected member becomes active.
  *
  * <p><b>Threads.</b> All methods are thread-safe, and may be called from tasks and listeners.
- * Blocking methods are documented as such and can be interrupted. Most of them take a {@code
- * timeout}, and do not wait if it is zero or negative. The library holds no lock while a task, a
- * listener or a transport runs.
+ * Blocking methods are documented as such. Those that declare {@link InterruptedException} can be
+ * interrupted, and those that take a {@code timeout} do not wait if it is zero or negative. The
+ * library holds no lock while a task or a listener runs.
  *
  * <p><b>Limit.</b> A process can have at most 65,535 open {@code Election} instances. An attempt to
  * start more throws {@link ElectionException}. An instance counts toward the limit until it is
  * closed and its threads have ended.
  *
- * <p><b>Null.</b> No argument may be null; a null argument causes a {@link NullPointerException}
- * with the name of the parameter. No method returns null.
+ * <p><b>Null.</b> No argument may be null. The methods that are not deprecated reject a null
+ * argument with a {@link NullPointerException} that names the parameter. No method returns null.
  *
  * <p><b>After {@link #close()}, or after a failure</b> ({@link Role#FAILED}), {@link #isLeader()}
  * is false, {@link #leader()} is empty, and {@link #status()} and {@link #health()} report why the
- * member stopped. {@code close()}, {@link #eligible}, {@link Registration#close()} and the methods
- * that run a task on the calling thread do nothing, and {@link #awaitStop()} does not wait. Every
- * other method throws {@link IllegalStateException}, which includes the reason if the member has
- * failed. A call that is blocked when the member stops throws the same exception.
+ * member stopped. The other methods that report this member's state, such as {@link #jobs()}, also
+ * keep working. {@link #runJobIfLeader} returns false, {@link #eligible} has no effect, and {@link
+ * #awaitStop()} does not wait. The methods that register code, wait for a leader, or change the
+ * leader or the members throw {@link IllegalStateException}, which includes the reason if the
+ * member has failed. A call that is still waiting for a leader or for a change of members when the
+ * member stops throws the same exception. Close a failed member too, because it keeps its address
+ * until then.
  *
  * <p><b>Default methods.</b> The engine in the current version of {@code election-core} supports
  * all methods. With an engine that does not override the default methods, {@link
@@ -113,9 +116,10 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns a builder that is configured from the entries of a map whose keys begin with the given
-   * prefix. An unknown key with that prefix is an error. The manual lists the keys in {@code
-   * settings.md}. The options file of {@code election run} shares most of them, but refuses other
-   * spellings, such as {@code members}, and the library's own keys, such as {@code task-grace}.
+   * prefix. An unknown key with that prefix is an error, apart from the environment variables that
+   * Kubernetes and {@code election run} set. The manual lists the keys in {@code settings.md}. The
+   * options file of {@code election run} shares most of them, but refuses other spellings, such as
+   * {@code members}, and the library's own keys, such as {@code task-grace}.
    *
    * {@snippet :
    * Election fromVariables = Election.builderFrom(System.getenv(), "election").start();      // ELECTION_ID
@@ -132,9 +136,11 @@ public interface Election extends AutoCloseable {
    *   <li>{@code state}, unless the builder is given another vote store.
    * </ul>
    *
-   * <p>You can use the builder's methods to change or add settings afterwards. {@link
-   * ElectionBuilder#start()} reads the transport's keys, such as {@code bind} and {@code tls-cert},
-   * and reports all errors together, each with its key and value.
+   * <p>You can use the builder's methods to change or add settings afterwards. However, {@link
+   * ElectionBuilder#member(Member) member} adds to the members of the key {@code member}, and a
+   * second vote store beside the key {@code state} is an error. {@link ElectionBuilder#start()}
+   * reads the transport's keys, such as {@code bind} and {@code tls-cert}, and reports the errors
+   * together, with their keys.
    *
    * <p>The {@linkplain io.github.election4j package documentation} describes the rules for key
    * spelling, lists, comments and paths. In a properties file, do not repeat a key, because {@link
@@ -195,33 +201,40 @@ public interface Election extends AutoCloseable {
    *       grace period}, which defaults to 15 s for scheduled jobs.
    *   <li>If the lease is lost, the run is interrupted immediately. A run that ignores an interrupt
    *       can overlap the next leader's runs: see {@link ScheduledRun#isValid()}.
-   *   <li>The next leader logs a warning for each run that was interrupted or whose process
+   *   <li>The next leader logs a warning if the run of a tick was interrupted or its process
    *       crashed. That leader repeats the run only if the schedule uses {@link
    *       Schedule#atLeastOnceWithin}.
-   *   <li>If a run throws, the exception is logged at ERROR and counted in {@link #tasks()}, and
-   *       the schedule continues. If the function that computes the ticks throws, that function is
-   *       called again after a delay.
+   *   <li>If a run {@linkplain ScheduledJob#run fails}, the exception is logged at ERROR and
+   *       counted in {@link #tasks()}, and the schedule continues. If the function that computes
+   *       the ticks throws, that function is called again after a delay.
    *   <li>A run is considered <em>stuck</em> once it has been running for at least 20 s, for longer
-   *       than the job's period, and for five times as long as the job's longest earlier run. The
-   *       member then logs one warning, and reports the job in {@link #health()}.
+   *       than the job's period, and for five times as long as the longest earlier run that this
+   *       member knows of. The member then logs one warning, and names the job in the detail of
+   *       {@link #health()}, but stays live and ready.
    * </ul>
    *
    * <p>The members keep an in-memory record of each job, and {@link #jobs()} returns these records.
-   * A run starts only after a majority of the voters has recorded the run's tick. Therefore, as
-   * long as a majority of the voters retains these records, a tick starts at most once, and no tick
-   * is lost without a warning, except that several missed ticks result in a single run. Use {@link
-   * ScheduledRun#scheduledTime()} as an idempotency key if a duplicate run would do harm even after
-   * a restart of all members. Members with a state directory also save their records, so that a
-   * finished run is remembered after such a restart.
+   * The run of a tick starts only after a majority of the voters has recorded that tick. A change
+   * of leader therefore normally neither loses a tick nor starts it twice, apart from the
+   * repetitions of {@code atLeastOnceWithin}. The manual lists the exceptions in {@code jobs.md},
+   * such as a clock that is set back, or a custom transport that cannot carry the records.
    *
-   * @param name identifies the job in the log and in {@link #health()}; 1 to 256 characters, and
-   *     unique among the jobs scheduled on this {@code Election}, which can have up to 10,000
-   *     scheduled jobs
+   * <p>If a majority of the voters restarts at the same time, the next leader can skip the missed
+   * ticks. It logs a warning, unless all replicas have restarted. Use {@link
+   * ScheduledRun#scheduledTime()} as an idempotency key if a duplicate run would do harm even after
+   * a restart of all members. Members with a state directory also save their records in the
+   * background, so that a finished run is normally remembered after such a restart.
+   *
+   * @param name identifies the job in the log and in {@link #health()}; 1 to 256 characters, not
+   *     blank, and unique among the jobs scheduled on this {@code Election}, which can have up to
+   *     10,000 scheduled jobs
    * @param schedule when the job runs
    * @param job the code to execute in each run
    * @return the registration. Closing the registration cancels the schedule and interrupts a run in
-   *     progress
-   * @throws IllegalArgumentException if the name is invalid or in use, or the schedule is invalid
+   *     progress, unless that run closes the registration itself or is a {@linkplain
+   *     #runJobIfLeader manual run}
+   * @throws IllegalArgumentException if the name is invalid or in use, the schedule is invalid, or
+   *     there are too many jobs
    * @throws IllegalStateException if this member is closed or has failed
    */
   default Registration schedule(String name, Schedule schedule, ScheduledJob job) {
@@ -234,14 +247,16 @@ public interface Election extends AutoCloseable {
    * when the leadership begins, or immediately if this member is already the active leader. This
    * method does not block.
    *
-   * <p>Each run of the task has its own virtual thread. Runs of the same registration never
-   * overlap: if a run continues after the leadership was lost, the next run starts only when the
-   * earlier run has ended. Tasks of different registrations run in parallel.
+   * <p>Each run of the task has its own thread, which is a virtual thread unless {@link
+   * ElectionBuilder#platformThreads()} is set. Runs of the same registration never overlap: if a
+   * run continues after the leadership was lost, the next run starts only when the earlier run has
+   * ended. Tasks of different registrations run in parallel.
    *
    * <p>When the leadership is lost, {@link Leadership#isValid()} first becomes false, then the task
    * is interrupted, and finally {@link ElectionEvent.LeadershipLost} is delivered. In a hand-over,
-   * the leader waits up to the task grace period for all tasks to end, and then releases the lease.
-   * Use {@link #runJobIfLeader} for work that a hand-over should not interrupt.
+   * the leader waits up to the task grace period for all tasks to end, and releases the lease as
+   * soon as they have ended. Use {@link #runJobIfLeader} for work that a hand-over should not
+   * interrupt.
    *
    * <p>If the task returns or throws on its own, the member remains the leader, and the task does
    * not run again in the same term. To recover from exceptions, register the task with a
@@ -261,10 +276,11 @@ public interface Election extends AutoCloseable {
   /**
    * Runs a task whenever this member is the active leader, like {@link
    * #whileLeader(LeadershipTask)}, and applies a policy to failed runs. A run fails if it throws an
-   * exception while this member is still the leader and the registration is open. Each failure is
-   * logged with its stack trace and counted in {@link #tasks()}. An exception thrown after the
-   * leadership or the registration has ended does not count as a failure, because the interrupt
-   * itself can cause I/O operations to throw.
+   * exception while this member is still the active leader and the registration is open. Failures
+   * are logged with their stack trace and counted in {@link #tasks()}. An exception does not count
+   * as a failure if the leadership has ended, or if closing the registration has interrupted the
+   * run, because the interrupt itself can cause I/O operations to throw. An {@link Error} counts
+   * even then.
    *
    * @param task the task to run on the leader
    * @param onFailure whether to run the task again or to give up the leadership
@@ -290,13 +306,13 @@ public interface Election extends AutoCloseable {
    * }
    *
    * <p><b>During a hand-over,</b> no new job starts, and the next leader waits for the running
-   * jobs. A job is interrupted only after nine tenths of the {@linkplain ElectionBuilder#taskGrace
-   * task grace period}, so choose a grace period that is longer than your longest job. A job can
-   * call {@link Leadership#isHandingOver()} to find out that it should finish soon. If the job runs
-   * inside a task, the task's interrupt is deferred in the same way. <b>If the lease is lost,</b>
-   * even during a hand-over, the job is interrupted immediately. A job that ignores an interrupt
-   * can overlap the next leader's work, so pass {@link Leadership#term()} to the store as a fencing
-   * token.
+   * jobs. A job that is still running is interrupted after nine tenths of the {@linkplain
+   * ElectionBuilder#taskGrace task grace period}, so choose a grace period that is longer than your
+   * longest job. A job can call {@link Leadership#isHandingOver()} to find out that it should
+   * finish soon. If the job runs inside a task, the task's interrupt is deferred in the same way.
+   * <b>If the lease is lost,</b> even during a hand-over, the job is interrupted immediately. A job
+   * that ignores an interrupt can overlap the next leader's work, so pass {@link Leadership#term()}
+   * to the store as a fencing token.
    *
    * <p>A job counts as <em>interrupted</em> if its thread was interrupted for one of these reasons,
    * if it ends after the lease has ended, or if {@link Leadership#isValid()} returned false to the
@@ -307,19 +323,23 @@ public interface Election extends AutoCloseable {
    * of an enclosing task interrupts the job immediately, so close the {@code Election} before the
    * registration.
    *
-   * <p><b>If {@code name} is the name of a {@linkplain #schedule scheduled job},</b> the call
-   * counts as a manual run of the scheduled job. The call returns false if the scheduled job is
-   * running, or if its tick is due and about to start. Otherwise the manual run uses the scheduled
-   * job's grace period, delays the next scheduled run, and appears in {@link #jobs()}.
+   * <p><b>If {@code name} is the name of a job that is {@linkplain #schedule scheduled} on this
+   * member,</b> the call counts as a manual run of the scheduled job. The call returns false if the
+   * scheduled job is running, or if its tick is due and about to start. Otherwise the manual run
+   * uses the scheduled job's grace period and appears in {@link #jobs()}. A tick that becomes due
+   * during the manual run waits for that run to end, and later ticks do not move. A {@linkplain
+   * Schedule#fixedDelay fixed delay} starts again at the end of the manual run.
    *
    * <p>Calls with any other name may run concurrently. A nested call is part of the enclosing job,
-   * so it runs even during a hand-over. The library never interrupts the thread on behalf of this
-   * job after the call has returned. The call clears the library's interrupt, unless the interrupt
-   * is also meant for an enclosing task or job. An interrupt from another source is preserved,
-   * unless it arrives after the library's interrupt. Blocks only while the job runs.
+   * so it runs even during a hand-over, unless the enclosing job has been interrupted. The library
+   * never interrupts the thread on behalf of this job after the call has returned. The call clears
+   * the library's interrupt, unless the interrupt is also meant for an enclosing task or job. An
+   * interrupt from another source is preserved, unless it arrives after the library's interrupt.
+   * Blocks only while the job runs.
    *
    * @param name identifies the job in the log; use the same name for every run of the job. After a
-   *     failure, {@link TaskStatus#failing()} is true until a job of that name succeeds
+   *     failure, {@link TaskStatus#failing()} is true until a job of that name succeeds or the
+   *     leadership ends
    * @param job the job to run on the leader. Begin and commit any transaction inside the job,
    *     because a hand-over does not wait for code that runs after this call
    * @return true if the job has finished; false if it was not started, which is always the case
@@ -342,7 +362,7 @@ public interface Election extends AutoCloseable {
    * happen twice in a {@linkplain #whileLeader task}, and use {@link Leadership#term()} as its
    * fencing token.
    *
-   * @return true while this member is the leader and holds a valid lease
+   * @return true while this member is the leader, holds a valid lease and is not handing over
    */
   boolean isLeader();
 
@@ -372,14 +392,17 @@ public interface Election extends AutoCloseable {
   /**
    * Stops this member, after a hand-over if it is the leader. This method interrupts the tasks,
    * delivers the remaining events up to {@link ElectionEvent.Stopped} to the listeners, and closes
-   * the transport and the vote store. When it returns, this member is not the leader, and its
-   * address and state directory are free. With a custom transport, close the election before the
-   * server or connection that carries it, because a closing member must still answer requests.
+   * the transport and the vote store. When it returns, this member is not the leader, and normally
+   * no longer uses its address and its state directory. A task that ignores its interrupt can keep
+   * the address in use for up to one lease longer. With a custom transport, close the election
+   * before the server or connection that carries it, because a closing member must still answer
+   * requests.
    *
    * <p>This method blocks for at most the {@linkplain ElectionBuilder#closeTimeout close timeout}.
    * A replica whose vote the other members still need may block longer, by up to the duration of
-   * one failover. Tasks and listeners that are still running when the time limit expires are
-   * interrupted, logged and abandoned.
+   * the longest failover, which is 7 s with the default timeouts. Tasks and listeners that are
+   * still running when the time limit expires are logged and abandoned. The tasks have been
+   * interrupted by then, and a listener is interrupted if it runs on a virtual thread.
    *
    * <p>The method also waits until the shutdown messages have been logged. A blocked logger adds at
    * most 100 ms to the time limit, or 500 ms while the JVM is shutting down, and does not delay the
@@ -388,9 +411,10 @@ public interface Election extends AutoCloseable {
    * <p>This method is idempotent and never throws. A second call waits for the first call, within
    * the same time limit. This method may be called at any time, even while the member is starting
    * or campaigning. When called from a listener, the method does not wait for that listener to
-   * return. When called from a task, the method does not block at all, and the member stops once
-   * the task has returned. If the calling thread is interrupted, the method continues within its
-   * time limit and restores the interrupt status.
+   * return. When called from a task or a job, the method only begins the close and returns
+   * immediately. The member then stops once that task or job has returned, or its grace period has
+   * expired. If the calling thread is interrupted, the method continues within its time limit and
+   * restores the interrupt status.
    */
   @Override
   void close();
@@ -417,9 +441,10 @@ public interface Election extends AutoCloseable {
   Leader awaitLeader(Duration timeout) throws InterruptedException, TimeoutException;
 
   /**
-   * Returns a snapshot of this member's state and its view of the cluster. All components except
-   * the counters describe the same instant. This method is a volatile read that never blocks or
-   * throws, even after {@link #close()}.
+   * Returns a snapshot of this member's state and its view of the cluster. The role, the term, the
+   * leader and the members describe the same instant. Each call builds a new snapshot, so use
+   * {@link #isLeader()} or {@link #leader()} for frequent checks. Never blocks or throws, even
+   * after {@link #close()}.
    *
    * @return the status
    */
@@ -449,8 +474,8 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Adds a listener for all subsequent events. The listener receives the events on its own virtual
-   * thread, one at a time and in the order in which they happened. This method does not block. If a
+   * Adds a listener for all subsequent events. The listener receives the events on its own thread,
+   * one at a time and in the order in which they happened. This method does not block. If a
    * listener must not miss the first event, add the listener to the {@linkplain
    * ElectionBuilder#listener builder} instead.
    *
@@ -478,7 +503,10 @@ public interface Election extends AutoCloseable {
    * started, and false when its shutdown begins. An ineligible member still votes and follows the
    * leader, but does not campaign and is not chosen as the successor in a hand-over. If the leader
    * becomes ineligible, it hands over as {@link #resign} does, and its tasks have the task grace
-   * period to finish. While no member is eligible, there is no leader.
+   * period to finish. While no member is eligible, there is no active leader.
+   *
+   * <p>As an exception, an ineligible replica can be elected in order to change the members. That
+   * replica does not become active.
    *
    * <p>This method does not wait for the hand-over or for a new leader. It does nothing after
    * {@link #close()}.
@@ -493,9 +521,10 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns whether this member may currently lead. A member is ineligible if the application has
-   * passed false to {@link #eligible}, while one of its tasks hangs, and during the delay that
-   * {@link OnFailure#resign()} imposes after a task has failed. This method is a volatile read that
-   * never blocks or throws.
+   * passed false to {@link #eligible}, and during the delay that {@link OnFailure#resign()} imposes
+   * after a task has failed. It is also ineligible while one of its tasks {@linkplain
+   * TaskStatus#hanging() hangs}, unless no other member takes over. This method is a volatile read
+   * that never blocks or throws.
    *
    * @return whether this member is eligible, regardless of its priority; false after {@link
    *     #close()}
@@ -510,15 +539,15 @@ public interface Election extends AutoCloseable {
    *
    * <p>This member first stops being active, interrupts its tasks, and waits for them for at most
    * the task grace period. This member then releases its lease and asks the best successor to take
-   * over, which takes two messages. Successors are ranked by the following criteria, in this order:
-   * the highest priority, a round-trip time that the configured lease tolerates, the most recent
-   * contact, and the shortest round-trip time. If the successor does not respond, this member asks
-   * another member.
+   * over, which takes two messages. Among the eligible voters that have replied promptly, the
+   * successor is the voter with the highest priority. Further criteria, such as the round-trip time
+   * and the order in which the voters joined, decide between equal priorities. If the successor
+   * does not respond, this member asks another member.
    *
    * <p>If no member can take over, or a task does not end in time, the lease is not released, and
-   * the other members elect a leader as soon as the lease has expired. This member is not a
-   * candidate in the next election. If no other member may lead, however, this member becomes the
-   * leader again, in a higher term.
+   * the other members elect a leader once the lease has expired. This member delays its own
+   * candidacy, so that another member can win that election. If no other member may lead, however,
+   * this member becomes the leader again, in a higher term.
    *
    * <p>A task may call this method, but must then end, because the hand-over waits for the task.
    * When called from a task, this method does not wait for the next leader. It returns as soon as
@@ -529,10 +558,10 @@ public interface Election extends AutoCloseable {
    * @return the leader of the next term
    * @throws NotLeaderException if this member does not lead; the exception identifies the leader,
    *     if one is known
-   * @throws InterruptedException if interrupted before or while waiting; in the latter case this
-   *     member has already stopped leading
-   * @throws TimeoutException if no next leader was known in time; this member has stopped leading
-   *     nevertheless
+   * @throws InterruptedException if interrupted before or while waiting; in both cases this member
+   *     gives up the leadership nevertheless
+   * @throws TimeoutException if no next leader was known in time; this member gives up the
+   *     leadership nevertheless
    * @throws IllegalStateException if this member is closed or has failed, before or during the call
    */
   Leader resign(Duration timeout) throws InterruptedException, TimeoutException;
@@ -540,23 +569,24 @@ public interface Election extends AutoCloseable {
   /**
    * Gives up the leadership and hands over to the given member, as {@link #resign} does. Blocks. If
    * it is known in advance that the successor cannot take over, this member remains the leader. If
-   * the given successor is this member itself, the method does nothing and returns this member as
-   * the leader.
+   * this member leads and is itself the given successor, the method does nothing and returns this
+   * member as the leader.
    *
    * <p>When called from a task, this method returns early, as {@link #resign} does.
    *
    * @param successor the id of the next leader: a voter with a priority above 0
    * @param timeout the maximum time to wait
-   * @return the successor, as the leader of the next term, or of the current term if it is already
-   *     the leader
+   * @return the successor, as the leader of the next term, or of the current term if the successor
+   *     is this member
    * @throws NotLeaderException if this member does not lead; the exception identifies the leader,
    *     if one is known
    * @throws ElectionException if the successor may not lead or is not in contact with this member,
    *     or if this member is not active yet; in these cases this member remains the leader. Also
    *     thrown if a member other than the successor becomes the leader of the next term
-   * @throws InterruptedException if interrupted before or while waiting; this member may have
-   *     stopped leading
-   * @throws TimeoutException if no next leader was known in time; this member has stopped leading
+   * @throws InterruptedException if interrupted before or while waiting; the hand-over is not
+   *     cancelled
+   * @throws TimeoutException if no next leader was known in time; the hand-over is not cancelled,
+   *     but this member remains the leader if the successor cannot take over
    * @throws IllegalStateException if this member is closed or has failed, before or during the call
    */
   Leader transferTo(String successor, Duration timeout)
@@ -573,8 +603,9 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns how many calls to {@link #runJobIfLeader} and {@link #runIfLeader} have been
-   * interrupted since the member started because the leadership ended. Never blocks or throws, even
+   * Returns how many runs of jobs have been interrupted since the member started, usually because
+   * the leadership ended. The number includes the runs of {@linkplain #schedule scheduled jobs},
+   * and the calls to {@link #runJobIfLeader} and {@link #runIfLeader}. Never blocks or throws, even
    * after {@link #close()}.
    *
    * @return the number of interrupted runs
@@ -599,7 +630,8 @@ public interface Election extends AutoCloseable {
    * Changes the membership of the cluster, one voter at a time. A quorum confirms each step before
    * the next step begins, so any two quorums always have a voter in common. Blocks until the
    * requested membership is in effect and confirmed. If the leader is not among the new members, it
-   * finishes the change, hands over and becomes an observer.
+   * makes the other changes first and then hands over. The successor removes the old leader, which
+   * becomes an observer.
    *
    * <p>Start each new member with {@link ElectionBuilder#joining}. Members that each start with
    * only themselves in their list form separate clusters, each with an active leader, and this
@@ -607,9 +639,9 @@ public interface Election extends AutoCloseable {
    *
    * <p>{@link ElectionEvent.MembersConfirmed} reports each confirmed step. A timeout, an interrupt
    * or the loss of leadership ends the call early, but does not undo any step. The exception's
-   * message and {@link #status()} report which configuration is in effect. The leader keeps working
-   * on the change until a different change is requested. You can safely repeat the call on the
-   * current leader.
+   * message and {@link #status()} report which configuration is in effect. As long as this member
+   * leads, it keeps working on the change, unless a different change is requested. You can safely
+   * repeat the call on the current leader.
    *
    * @param members the complete new list of members, in any order, including this member if it is
    *     to stay
@@ -617,8 +649,8 @@ public interface Election extends AutoCloseable {
    * @return the members in effect, ordered by id
    * @throws NotLeaderException if this member is not the leader, or loses the leadership during the
    *     change; the exception identifies the leader, if one is known
-   * @throws ElectionException if the list violates a membership rule, which the message states;
-   *     nothing was changed
+   * @throws ElectionException if the list violates a membership rule, which the message states, or
+   *     if this member is a replica; nothing was changed
    * @throws InterruptedException if interrupted before or while waiting; if the change had begun,
    *     the message says which members are in effect
    * @throws TimeoutException if the change was not finished in time; the message says which members
@@ -670,6 +702,7 @@ public interface Election extends AutoCloseable {
    * @param every the interval between calls to the supplier; positive
    * @return the registration; closing it stops the synchronization
    * @throws IllegalArgumentException if {@code every} is not positive
+   * @throws ElectionException if this member is a replica, whose members come from the replica list
    * @throws IllegalStateException if this member is closed or has failed
    */
   Registration syncMembers(Supplier<List<Member>> members, Duration every);
@@ -678,8 +711,7 @@ public interface Election extends AutoCloseable {
    * Makes this member forget the leader and wait for an election, as it does at startup. The member
    * keeps its term, its vote, its lease commitments and its list of members. If this member is the
    * leader, it stops leading without a hand-over, so the other members have to wait until its lease
-   * has expired; prefer {@link #resign}. This method does not wait for the election, and blocks for
-   * at most one disk write.
+   * has expired; prefer {@link #resign}. This method does not wait for the election.
    *
    * @throws IllegalStateException if this member is closed or has failed
    */
@@ -688,26 +720,33 @@ public interface Election extends AutoCloseable {
   /**
    * Starts many members in parallel, typically one member for each group that this process takes
    * part in. This method blocks like {@link ElectionBuilder#start()}, but members that use the same
-   * state directory share their fsyncs. All builders are validated first, and the members are then
-   * started on virtual threads. If any member cannot start, all the others are closed.
+   * state directory share their fsyncs. All builders are validated before any member starts. If any
+   * member cannot start, all the others are closed.
    *
-   * @param builders one builder for each member
+   * <p>The members start one at a time if any of them is a replica without a {@link
+   * ElectionBuilder#replicaAddress replicaAddress}.
+   *
+   * @param builders one builder for each member; no element may be null
    * @return the running members, in the order of the builders; close them with {@link #closeAll}
    * @throws ConfigurationException if the settings of a builder are invalid
    * @throws ElectionException if a member cannot start, or if the process would have more than
    *     65,535 open {@code Election} instances; in the latter case no member was started
    */
   static List<Election> startAll(Collection<ElectionBuilder> builders) {
+    Objects.requireNonNull(builders, "builders");
+    builders.forEach(builder -> Objects.requireNonNull(builder, "builders contains null"));
     return SideBySide.start(builders);
   }
 
   /**
    * Closes many members in parallel, as if by calling {@link #close()} on each. Blocks until all
-   * members are closed, for at most the longest of their close timeouts.
+   * members are closed, for at most the longest of the time limits that {@code close()} describes.
    *
-   * @param elections the members to close
+   * @param elections the members to close; no element may be null
    */
   static void closeAll(Collection<? extends Election> elections) {
+    Objects.requireNonNull(elections, "elections");
+    elections.forEach(election -> Objects.requireNonNull(election, "elections contains null"));
     elections.forEach(Election::beginClose);
     elections.forEach(Election::close);
   }
@@ -744,10 +783,11 @@ public interface Election extends AutoCloseable {
    * forgotten its votes. Members that still have their records therefore treat that member as if it
    * had lost its disk, and do not count its vote.
    *
-   * <p><b>Fencing tokens.</b> If the name of a retired group is reused, the terms start again at 1.
-   * A resource that remembers the highest fencing token then rejects the new leader, and would
-   * accept a late request from the old leader. Prefer a new group name. Otherwise, reset the token
-   * in the resource after the old leader's work has ended.
+   * <p><b>Fencing tokens.</b> If the name of a retired group is reused, the terms start again at 1,
+   * or {@linkplain ElectionBuilder#firstTermFromClock from the clock}. If the new terms are lower
+   * than the old terms, a resource that remembers the highest fencing token rejects the new leader,
+   * and would accept a late request from the old leader. Prefer a new group name. Otherwise, reset
+   * the token in the resource after the old leader's work has ended.
    *
    * <p>Records in an application's own {@linkplain ElectionBuilder#voteStore vote store} are not
    * affected. Delete such a record yourself, completely and under the same rules.

@@ -32,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Many groups that share state directories")
@@ -127,6 +129,28 @@ class SideBySideTest {
     List<Election> elections = startAll();
     assertEquals(GROUPS, leaders(elections).size());
     Election.closeAll(elections);
+  }
+
+  @Test
+  @DisplayName(
+      "startAll() and closeAll() name the parameter that is or contains null, and neither start nor"
+          + " close any member")
+  void rejectNull() throws Exception {
+    List<ElectionBuilder> builders = Arrays.asList(member("a", 0, List.of("a")), null);
+    assertEquals("builders", messageOfNull(() -> Election.startAll(null)));
+    assertEquals("builders contains null", messageOfNull(() -> Election.startAll(builders)));
+    assertFalse(Files.exists(directory.resolve("a")));
+    try (Election open = builders.getFirst().start()) {
+      List<Election> elections = Arrays.asList(open, null);
+      assertEquals("elections", messageOfNull(() -> Election.closeAll(null)));
+      assertEquals("elections contains null", messageOfNull(() -> Election.closeAll(elections)));
+      Await.until("the member leads", open::isLeader);
+      assertTrue(open.runJobIfLeader("job", leadership -> {}), "a closing member starts no job");
+    }
+  }
+
+  private static String messageOfNull(Executable call) {
+    return assertThrows(NullPointerException.class, call).getMessage();
   }
 
   @Test
