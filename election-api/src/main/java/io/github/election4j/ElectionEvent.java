@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An event that a member reports to its {@linkplain ElectionListener listeners}, with the member's
- * term at that moment.
+ * An event that a member reports to its {@linkplain ElectionListener listeners}.
  *
- * <p>{@link Started} is the first event and {@link Stopped} the last. Between two {@link
+ * <p>{@link Started} is a member's first event and {@link Stopped} its last. Between two {@link
  * LeadershipGained} events there is always one {@link LeadershipLost} event. Events are immutable;
  * no component is null.
  *
@@ -23,7 +22,8 @@ import java.util.Optional;
 public sealed interface ElectionEvent {
 
   /**
-   * Returns the member's term when the event happened.
+   * Returns the term that the event concerns. This is the member's term when the event happened,
+   * unless the event's documentation says otherwise.
    *
    * @return the term, at least 0
    */
@@ -124,7 +124,7 @@ public sealed interface ElectionEvent {
   }
 
   /**
-   * A task is still running after the loss of leadership, and has exceeded the task grace period.
+   * A task or job is still running after the loss of leadership, and has exceeded its grace period.
    * If the leadership ended in a hand-over, the lease was therefore not released.
    *
    * @param term the term in which the task started
@@ -189,9 +189,9 @@ public sealed interface ElectionEvent {
   }
 
   /**
-   * Events were dropped because this listener was too slow. At most 1,024 events are queued for a
-   * listener. {@link LeadershipGained}, {@link LeadershipLost} and {@link Stopped} are never
-   * dropped. Call {@link Election#status()} for the current state.
+   * Events were dropped because this listener was too slow. Events are dropped while 1,024 events
+   * are queued for the listener. {@link LeadershipGained}, {@link LeadershipLost} and {@link
+   * Stopped} are never dropped. Call {@link Election#status()} for the current state.
    *
    * @param term the member's term at the last dropped event
    * @param count the number of dropped events, at least 1

@@ -5,8 +5,8 @@
 package io.github.election4j;
 
 /**
- * Thrown if an {@link Election} operation fails. The message states what was wrong, what was
- * expected, and what to do.
+ * Thrown if an {@link Election} operation fails. The message states what was wrong and, where
+ * possible, what to do.
  *
  * @since 0.1
  */

@@ -14,9 +14,10 @@ import static java.util.Objects.requireNonNull;
  * live never recovers by itself and must be restarted. Never restart a member merely because there
  * is no leader: a restart does not help, and may delay the election.
  *
- * <p>A member is <b>ready</b> if it is the active leader or knows who the leader is. A voter is not
- * ready if the cluster ignores its vote, which happens after the voter has lost its state
- * directory.
+ * <p>A member is <b>ready</b> if it is the active leader or follows a leader. A voter is not ready
+ * if the cluster ignores its vote, which happens after the voter has lost its state directory. A
+ * task or job that fails or is stuck appears in the detail, and does not itself change the
+ * condition.
  *
  * <table>
  * <caption>The conditions of a member</caption>
@@ -33,13 +34,14 @@ import static java.util.Objects.requireNonNull;
  * <tr><th scope="row">the member follows a leader, but has lost its state directory and thus its
  *     vote, and must be removed and added again</th>
  *   <td>{@link Condition#JOINING}</td><td>yes</td><td>no</td></tr>
- * <tr><th scope="row">no leader is known: at startup, and during each election</th>
+ * <tr><th scope="row">no leader is known, for example during an election, or while the
+ *     initial members disagree</th>
  *   <td>{@link Condition#NO_LEADER}</td><td>yes</td><td>no</td></tr>
- * <tr><th scope="row">other members report a leader, but this member receives nothing from that
- *     leader</th>
+ * <tr><th scope="row">other members report a leader, but this member has received nothing from
+ *     that leader for several election timeouts</th>
  *   <td>{@link Condition#LEADER_UNHEARD}</td><td>yes</td><td>no</td></tr>
  * <tr><th scope="row">the member was elected and is not active yet, or is handing over; or the
- *     initial members have found each other but do not agree yet</th>
+ *     member is an ineligible replica that leads only to change the members</th>
  *   <td>{@link Condition#LEADER_NOT_ACTIVE}</td><td>yes</td><td>no</td></tr>
  * <tr><th scope="row">the member follows a leader, as a voter or as an observer</th>
  *   <td>{@link Condition#WELL}</td><td>yes</td><td>yes</td></tr>
@@ -80,9 +82,8 @@ public record ElectionHealth(Condition condition, String detail) {
   }
 
   /**
-   * Returns whether the member is the active leader, or knows who the leader is. A voter is not
-   * ready if the cluster ignores its vote, which happens after the voter has lost its state
-   * directory.
+   * Returns whether the member is the active leader, or follows a leader. A voter is not ready if
+   * the cluster ignores its vote, which happens after the voter has lost its state directory.
    *
    * @return true if the condition is {@link Condition#WELL}
    */
@@ -110,7 +111,7 @@ public record ElectionHealth(Condition condition, String detail) {
      * leader.
      */
     LEADER_UNHEARD,
-    /** The elected leader is not active yet, or is handing over. */
+    /** This member was elected but is not active, for example because it is handing over. */
     LEADER_NOT_ACTIVE,
     /** The member is ready. */
     WELL,

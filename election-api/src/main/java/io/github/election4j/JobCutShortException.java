@@ -5,10 +5,11 @@
 package io.github.election4j;
 
 /**
- * Thrown by {@link Election#runJobIfLeader} if the job was interrupted because the leadership
- * ended, so the job's work may be incomplete. A job that ignored the interrupt may instead have
- * committed all its work. The exception is unchecked, so an enclosing transaction rolls back. If
- * the job threw an exception, {@link #getCause()} returns that exception.
+ * Thrown by {@link Election#runJobIfLeader} if the job was interrupted, usually because the
+ * leadership ended, so the job's work may be incomplete. A job that ignored the interrupt may
+ * instead have committed all its work. The exception is unchecked, so that a framework such as
+ * Spring rolls back an enclosing transaction. If the job threw an exception, {@link #getCause()}
+ * returns that exception.
  *
  * @since 0.1
  */

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * The status of one {@linkplain Election#schedule scheduled job} as recorded on this member,
- * regardless of which member ran the job: see {@link Election#jobs()}. Immutable. All times come
- * from the wall clock of the member that ran the job.
+ * regardless of which member ran the job: see {@link Election#jobs()}. Immutable. The times of a
+ * run come from the wall clock of the member that ran the job.
  *
  * @since 0.1
  */
@@ -52,16 +52,18 @@ public interface JobStatus {
 
   /**
    * Returns the run that is in progress. After a leader has crashed, this method still returns that
-   * leader's run until the next leader is elected.
+   * leader's run until the next leader has become active.
    *
    * @return the latest run, unless it has ended
    */
   Optional<Run> running();
 
   /**
-   * Returns the outcome of the most recent run that has ended.
+   * Returns the outcome of the most recent run that has ended. The outcome also becomes {@link
+   * Outcome#UNKNOWN} if the members do not know whether a later tick has run, as after a restart of
+   * all members.
    *
-   * @return the outcome; empty if no run is known to have ended
+   * @return the outcome; empty if no run is known to have ended and no tick is in doubt
    */
   Optional<Outcome> lastOutcome();
 
@@ -125,17 +127,19 @@ public interface JobStatus {
      * The job returned normally, and was not interrupted by a loss of leadership or a hand-over.
      */
     SUCCEEDED,
-    /** The job threw an exception. */
+    /** The job threw an exception, and the run does not count as {@link #INTERRUPTED}. */
     FAILED,
     /**
      * The job was interrupted, or the leader's lease ended before the job returned. With {@link
-     * Schedule#atLeastOnceWithin}, this outcome also applies to a run that stopped early because of
-     * a hand-over, or that threw while the JVM was shutting down.
+     * Schedule#atLeastOnceWithin}, this outcome also applies to a run for which {@link
+     * ScheduledRun#isHandingOver()} returned true, that threw during a hand-over or while the JVM
+     * was shutting down, or whose thread could not be started.
      */
     INTERRUPTED,
     /**
      * The leader did not report the end of the run, usually because the leader crashed or was
-     * partitioned from the other members.
+     * partitioned from the other members. This outcome also applies if too few voters remember
+     * whether a tick has run, even if the latest known run succeeded.
      */
     UNKNOWN
   }

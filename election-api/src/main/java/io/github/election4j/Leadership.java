@@ -21,7 +21,8 @@ public interface Leadership {
    * term of every earlier leader of this group. Send the term to the systems that the leader writes
    * to, and have those systems reject any term lower than the highest term they have seen.
    *
-   * <p>Persistent members continue from their stored term after a restart. {@linkplain
+   * <p>Persistent members continue from their stored term after a restart, but a cluster that is
+   * created again with empty state directories does not. {@linkplain
    * ElectionBuilder#replicas(String) Replicas} that form a new cluster derive the first term
    * {@linkplain ElectionBuilder#firstTermFromClock from the wall clock}, so their terms keep
    * increasing unless the clock yields a value below the earlier terms. Other members that do not
@@ -45,11 +46,11 @@ public interface Leadership {
   /**
    * Returns whether this leadership is ending in a hand-over, that is, whether this member is
    * resigning, transferring the leadership or closing, and is waiting for its tasks. During a
-   * hand-over {@link #isValid()} returns false, but no other member can become active until the
-   * tasks have ended. This state lasts for at most the task grace period, after which the lease
-   * expires. While this method returns true, an interrupted task may finish its current work, for
-   * example by flushing or committing, and a {@linkplain Election#runJobIfLeader job} should finish
-   * soon.
+   * hand-over {@link #isValid()} returns false, but this member keeps its lease, so no other member
+   * can become active. This state lasts until the tasks and jobs have ended, and at most until the
+   * longest of their grace periods has expired. While this method returns true, an interrupted task
+   * may finish its current work, for example by flushing or committing, and a {@linkplain
+   * Election#runJobIfLeader job} should finish soon.
    *
    * <p>This method returns false if the leadership was lost, for example through a network failure
    * or a pause of the process. Another member may then already be active, and only the fencing
@@ -60,7 +61,8 @@ public interface Leadership {
    * blocks or throws.
    *
    * @return true during a hand-over; false while the leadership is valid, after it was lost, and
-   *     once the lease has been released or has expired
+   *     once the lease has been released or has expired, or this member has stopped waiting for its
+   *     tasks
    */
   default boolean isHandingOver() {
     return false;

@@ -21,6 +21,10 @@ public interface LeadershipTask {
    * block and may call any method of {@link Election}. A task that returns on its own does not run
    * again in the same term.
    *
+   * <p>This description applies to {@link Election#whileLeader(LeadershipTask)} and its variants.
+   * {@link Election#runJobIfLeader} runs this method on the calling thread, and has its own rules
+   * for interrupts and failures.
+   *
    * <p>An interrupted task can call {@link Leadership#isHandingOver()} to find out whether it may
    * still finish its current work.
    *
@@ -32,8 +36,8 @@ public interface LeadershipTask {
    *
    * @param leadership the leadership; never null
    * @throws Exception if the task fails. The exception is logged at ERROR, counted in {@link
-   *     Election#tasks()} and handled according to the {@link OnFailure} policy. An exception
-   *     thrown after the leadership has ended does not count as a failure
+   *     Election#tasks()} and handled according to the task's {@link OnFailure} policy, if it has
+   *     one. An exception thrown after the leadership has ended does not count as a failure
    */
   void run(Leadership leadership) throws Exception;
 }

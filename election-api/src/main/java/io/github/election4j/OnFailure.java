@@ -75,8 +75,8 @@ public final class OnFailure {
   /**
    * Returns a policy under which the member hands over, and is not {@linkplain
    * Election#isEligible() eligible} during the delay. This policy suits failures that affect a
-   * single machine, such as a lost mount. If the task fails on all members, there is no leader
-   * until one member's delay has passed.
+   * single machine, such as a lost mount. If the task fails on all members, there is no active
+   * leader until one member's delay has passed.
    *
    * @param first the delay after the first failure
    * @param max the longest delay

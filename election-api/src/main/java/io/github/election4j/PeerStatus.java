@@ -11,9 +11,9 @@ import java.util.Optional;
 
 /**
  * A member's view of another member (a peer), as part of {@link ElectionStatus}. A leader contacts
- * all members with each heartbeat. A follower that has a leader does not contact other members, so
- * the follower's view of its peers may be outdated even in a healthy cluster. Immutable; no
- * component is null.
+ * all members with each heartbeat. A follower that has a leader does not regularly contact the
+ * other members, so the follower's view of its peers may be outdated even in a healthy cluster.
+ * Immutable; no component is null.
  *
  * @param member the other member, with the address that requests are sent to
  * @param sinceContact the time since the last request or reply from the peer; empty if there has
@@ -37,9 +37,10 @@ public record PeerStatus(
   }
 
   /**
-   * Returns whether the peer replied to the latest request and can help to elect a leader.
+   * Returns whether the peer has replied and has no known problem. The result can be true for an
+   * observer too, although an observer does not help to elect a leader.
    *
-   * @return false if the peer has a known problem, or has never been sent a request
+   * @return false if the peer has a known problem, or has not replied yet
    */
   public boolean isOfUse() {
     return roundTrip.isPresent() && trouble.isEmpty();
@@ -51,8 +52,8 @@ public record PeerStatus(
    *
    * @param latest the round-trip time of the latest request that was answered
    * @param smoothed a moving average in which each new answer has a weight of one eighth
-   * @param worst the longest round-trip time in the last minute; zero if the peer did not reply in
-   *     that minute
+   * @param worst the longest round-trip time in about the last minute; zero if the peer did not
+   *     reply in that period
    * @since 0.1
    */
   public record RoundTrip(Duration latest, Duration smoothed, Duration worst) {
@@ -101,14 +102,17 @@ public record PeerStatus(
     OTHER_MEMBER,
     /** The peer has a different list of initial members. */
     FOUNDERS_DIFFER,
-    /** Two processes have the same member id, and the earlier process still sends messages. */
+    /**
+     * Two processes have the same member id, and the earlier process still sends messages; or a
+     * member's state directory is an old copy.
+     */
     STALE_INCARNATION,
     /**
      * The state directory of the peer, or of this member, is not the directory that the cluster has
      * recorded for that member, for example because the disk was wiped.
      */
     OTHER_DISK,
-    /** The peer's configuration does not contain this member, or vice versa. */
+    /** The peer's configuration does not contain this member. */
     NOT_A_MEMBER,
     /** Any other problem, which {@link Trouble#detail()} describes. */
     OTHER

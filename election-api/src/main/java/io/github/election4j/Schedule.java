@@ -148,7 +148,8 @@ public final class Schedule {
 
   /**
    * Returns a schedule with a delay from the end of each run to the start of the next, which suits
-   * polling. Each new leader runs the job at once, so frequent deployments cannot starve the job.
+   * polling. Each new leader runs the job without waiting for that delay, so frequent deployments
+   * cannot starve the job.
    *
    * @param delay 0 to 100 years
    * @return the schedule
@@ -177,22 +178,23 @@ public final class Schedule {
 
   /**
    * Returns a copy of this schedule whose unfinished runs are repeated. A leader runs the latest
-   * tick again if that tick is no older than {@code time}, and no member has a record of a finished
-   * run for that tick. The repeated run has the same {@link ScheduledRun#scheduledTime()}.
+   * tick again if that tick is no older than {@code time}, and the leader finds no record of a
+   * finished run for that tick. The repeated run has the same {@link ScheduledRun#scheduledTime()}.
    *
    * <p>A run that returns or throws has finished, so <b>a run that throws an exception is not
-   * retried.</b> A run counts as unfinished if it was killed or interrupted, if it called {@link
-   * ScheduledRun#isHandingOver()} and the result was true, if it threw an exception during a
-   * hand-over or while the JVM was shutting down, or if its thread could not be started. To let a
-   * run finish in a shutdown, {@linkplain ElectionBuilder#handOverOnShutdown close the election
-   * before anything that the job uses}.
+   * retried.</b> A run counts as unfinished if it was killed or interrupted, if it ended after the
+   * lease, if it called {@link ScheduledRun#isHandingOver()} and the result was true, if it threw
+   * an exception during a hand-over or while the JVM was shutting down, or if its thread could not
+   * be started. To let a run finish in a shutdown, {@linkplain ElectionBuilder#handOverOnShutdown
+   * close the election before anything that the job uses}.
    *
    * <p>The job must tolerate a second run of a tick. Without a state directory, the records are
-   * lost when all members restart, so the leader repeats the latest tick after such a restart even
-   * if its run had finished. For the same reason, a newly deployed job runs its latest tick, if
-   * that tick is no older than {@code time}. If the leader crashes during three runs of a tick, the
-   * tick is abandoned with a warning, because the job may be the cause of the crashes. A run that
-   * is only interrupted, as by the loss of the lease, is repeated until {@code time} has passed.
+   * lost when all members restart at the same time, so the leader repeats the latest tick after
+   * such a restart even if its run had finished. For the same reason, a newly deployed job runs its
+   * latest tick, if that tick is no older than {@code time}. If the leader crashes during three
+   * runs of a tick, the tick is abandoned with a warning, because the job may be the cause of the
+   * crashes. A run that is only interrupted, as by the loss of the lease, is repeated until {@code
+   * time} has passed or the next tick is due.
    *
    * <p><b>A run that ignores its interrupt can overlap the repetition:</b> see {@link
    * ScheduledRun#isValid()}.
@@ -221,7 +223,7 @@ public final class Schedule {
   /**
    * Returns the first tick (due time) of this schedule after the given time.
    *
-   * @param after any time
+   * @param after the time after which to find a tick
    * @return the tick; empty if there is no further tick, or if this schedule has a fixed delay
    * @throws IllegalArgumentException if this schedule is invalid
    */

@@ -13,13 +13,17 @@ package io.github.election4j;
 public interface ScheduledJob {
 
   /**
-   * Performs one run of the job. Each run has its own thread, which is a virtual thread unless
-   * {@link ElectionBuilder#platformThreads()} is set. Begin and commit a transaction inside this
-   * method, because a hand-over does not wait for work on other threads.
+   * Performs one run of the job. By default, each run has its own virtual thread. With {@link
+   * ElectionBuilder#platformThreads()}, consecutive runs of a job can share a thread, so a {@link
+   * ThreadLocal} can keep its value from one run to the next.
+   *
+   * <p>Begin and commit a transaction inside this method, because a hand-over does not wait for
+   * work on other threads.
    *
    * @param run the term and the scheduled time of this run; never null
    * @throws Exception if the run fails. The exception is logged at ERROR and counted in {@link
-   *     Election#tasks()}, and the schedule continues
+   *     Election#tasks()}, and the schedule continues. An exception is not a failure if the run
+   *     counts as {@linkplain JobStatus.Outcome#INTERRUPTED interrupted}
    */
   void run(ScheduledRun run) throws Exception;
 }

@@ -49,9 +49,9 @@ public interface ScheduledRun {
    * it can.
    *
    * <p>With {@link Schedule#atLeastOnceWithin}, once this method has returned true, the run counts
-   * as interrupted regardless of how it ends, and the next leader repeats the run's tick. Without
-   * that option, a run that returns early counts as a success, and the remaining work waits for the
-   * next tick.
+   * as interrupted regardless of how it ends, and the next leader repeats the run's tick within the
+   * limits of that option. Without that option, a run that returns early counts as a success, and
+   * the remaining work waits for the next tick.
    *
    * @return true during a hand-over: see {@link Leadership#isHandingOver()}
    */

@@ -12,15 +12,17 @@ import java.util.Optional;
  * Information about a member's failed and hanging tasks, for probes and metrics: see {@link
  * Election#tasks()}. Immutable; no component is null.
  *
- * @param failures how many runs have failed since the member started
+ * @param failures how many runs have failed since the member started, including the calls in which
+ *     the function of a {@linkplain Schedule#of schedule} failed on the leader
  * @param failing whether work is not being done because of a failure. This is true during the delay
  *     that an {@link OnFailure} policy imposes after a failure; for the rest of the leadership
- *     after a task without such a policy has failed; and while the latest run of any {@linkplain
- *     Election#runJobIfLeader job} in this leadership has failed. All calls to {@link
+ *     after a task without such a policy has failed; and while the latest run of any job, or the
+ *     function of its schedule, has failed in the current leadership. The end of the leadership
+ *     resets this value, except during the delay of {@link OnFailure#resign()}. All calls to {@link
  *     Election#runIfLeader} count as a single job
  * @param hanging whether a run is still in progress although the leadership has ended and the task
  *     grace period has expired
- * @param lastFailure the exception that the latest failed run threw
+ * @param lastFailure the exception of the latest failure
  * @since 0.1
  */
 public record TaskStatus(
