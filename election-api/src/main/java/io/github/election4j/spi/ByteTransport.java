@@ -22,8 +22,11 @@ import java.util.function.Predicate;
  * TransportProvider}.
  *
  * <p>The library encodes the messages, matches each reply to its request, enforces timeouts, and
- * rejects malformed or oversized messages. All features work over such a transport, including the
- * records of scheduled jobs, many groups at one address, and the {@code election} command.
+ * rejects malformed or oversized messages. Scheduled jobs with their records, many groups at one
+ * address, and the {@code election} command work over such a transport. It cannot report
+ * {@linkplain Evidence evidence} of a crash, so {@code refusedMeansDead} has no effect. The setting
+ * {@code bind}, the TLS settings and {@code SocketTransport.findLeader} belong to the socket
+ * transport.
  *
  * <p><b>Close the {@code Election} before the server or connection that carries it.</b> A closing
  * member must still answer requests, or its stop has the effect of a crash.
@@ -64,8 +67,8 @@ public interface ByteTransport extends TransportProvider {
 
   /**
    * Starts listening at an address and passing the received requests to a handler. Returns as soon
-   * as requests can be received. This method is called only once for all {@code Election} instances
-   * in a process that have the same address and the same {@linkplain #name transport name}.
+   * as requests can be received. The open {@code Election} instances of a process share one call of
+   * this method if they have the same address and the same {@linkplain #name transport name}.
    *
    * <p><b>The library assumes that requests can arrive once this method has returned,</b> so start
    * a shared server before the {@code Election}. A member that has lost its disk waits only a few
@@ -89,8 +92,8 @@ public interface ByteTransport extends TransportProvider {
   /**
    * Returns the size of the largest request or reply that this transport can carry. The library
    * never sends a larger message. A small limit restricts the number of members, because the member
-   * list must fit into one message: a longer list is refused, and a further replica waits. All
-   * members must have the same limit.
+   * list must fit into one message: a longer list is refused, a further replica waits for room, and
+   * replicas form no new cluster while too many are listed. All members must have the same limit.
    *
    * @return a constant size of at least {@link #MIN_MESSAGE_BYTES}; by default {@link
    *     WireLimits#MAX_MESSAGE_BYTES}

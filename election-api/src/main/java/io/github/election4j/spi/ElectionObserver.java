@@ -36,8 +36,8 @@ public interface ElectionObserver extends AutoCloseable {
   /**
    * Releases the plug-in's resources after the member was closed. This is the last call. If the
    * member fails, the plug-in stays open until the application closes the member. {@link
-   * io.github.election4j.Election#close()} waits for this method to return, up to the close
-   * timeout. The default implementation does nothing.
+   * io.github.election4j.Election#close()} normally waits for this method to return, but not beyond
+   * the time limit of the whole close. The default implementation does nothing.
    */
   @Override
   default void close() {}

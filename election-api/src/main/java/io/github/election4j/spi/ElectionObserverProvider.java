@@ -23,8 +23,8 @@ public interface ElectionObserverProvider {
 
   /**
    * Creates a member's monitoring plug-in when the member starts. This method is called on the
-   * plug-in's thread, so it may block; the member does not wait. The plug-in then receives all
-   * observations, starting with the first observation.
+   * plug-in's thread, so it may block; the member does not wait. The plug-in then receives the
+   * member's observations, starting with the first.
    *
    * @param election the member, which the plug-in can use to read the status and to perform
    *     operator actions; the plug-in must not close the member; not null

@@ -78,8 +78,7 @@ public record ElectionPlan(
    *     joins
    * @param rehearse whether the engine may warm up the failover code, see {@link
    *     io.github.election4j.ElectionBuilder#rehearse}; an engine may ignore this flag
-   * @param observers the providers that create the member's monitoring plug-ins, each on its own
-   *     thread
+   * @param observers the providers that create the member's monitoring plug-ins
    * @since 0.1
    * @hidden
    */

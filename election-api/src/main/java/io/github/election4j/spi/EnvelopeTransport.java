@@ -46,8 +46,8 @@ public interface EnvelopeTransport extends Transport {
   /**
    * Returns the size of the largest message, as encoded by {@link
    * io.github.election4j.wire.WireCodec}, that this transport can carry. The engine keeps its
-   * envelopes within this size. A wrapper around a transport must return the wrapped transport's
-   * value.
+   * envelopes within this size, and accepts no more members than fit into one message. A wrapper
+   * around a transport must return the wrapped transport's value.
    *
    * @return a constant size of at least 1,000; by default {@link WireLimits#MAX_MESSAGE_BYTES}
    */

@@ -21,8 +21,8 @@ public enum Evidence {
   /** The peer's address refuses connections, and no connection with the peer is open. */
   CONNECT_REFUSED,
   /**
-   * The peer replied with a higher incarnation (a counter that increases with each start), so the
-   * peer's previous process has terminated.
+   * The peer has a higher {@linkplain TransportContext#incarnation() incarnation} than before, so
+   * the peer's previous process has terminated.
    */
   NEW_INCARNATION
 }

@@ -34,7 +34,7 @@ public interface NonBlockingTransport extends Transport {
 
   /**
    * Sends a request and returns without blocking. The method does not wait for a connection, a name
-   * service, a congested network or another caller. The receiver is called exactly once: on a
+   * service, a congested network or another caller. The receiver gets the result exactly once: on a
    * thread of the transport, on the calling thread if the request fails at once, or on the thread
    * that closes the transport. The transport holds no lock during that call, so a receiver may send
    * requests or close the transport.

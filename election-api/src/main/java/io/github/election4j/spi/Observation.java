@@ -52,8 +52,8 @@ public sealed interface Observation {
   }
 
   /**
-   * An activity has started. A second observation follows when the activity ends, although either
-   * observation may be dropped. At most one activity of each kind runs at a time.
+   * An activity has started. A second observation normally follows when the activity ends, although
+   * either observation may be dropped. At most one activity of each kind runs at a time.
    *
    * @param term the member's term
    * @param activity the activity
@@ -82,13 +82,13 @@ public sealed interface Observation {
   }
 
   /**
-   * This member's campaign has been won or lost. A campaign starts with the first pre-vote and may
-   * last for several terms.
+   * This member's campaign has been won or lost. A campaign starts when the member becomes a
+   * pre-candidate or a candidate, and may last for several terms.
    *
    * @param term the term in which the campaign ended
    * @param won whether this member was elected
    * @param reason why the campaign ended, as human-readable text
-   * @param took the duration of the campaign, from its first pre-vote
+   * @param took the duration of the campaign
    * @since 0.1
    */
   record CampaignEnded(long term, boolean won, String reason, Duration took)
@@ -104,7 +104,7 @@ public sealed interface Observation {
   /**
    * This leader's attempt to hand over the leadership has ended, or could not begin.
    *
-   * @param term the leader's term
+   * @param term the member's term
    * @param released whether this leader has released its lease to a successor, which is now
    *     campaigning; if not, this member either continues to lead or lets its lease expire
    * @param reason the result, as human-readable text
@@ -199,8 +199,9 @@ public sealed interface Observation {
 
   /**
    * Observations were dropped at this point in the sequence, because this monitoring plug-in was
-   * too slow. At most 1,024 observations are queued for a plug-in. Observations of a gained or lost
-   * leadership, and the observation that the member has stopped, are never dropped.
+   * too slow. New observations are dropped while 1,024 are queued for a plug-in. However,
+   * observations of a gained or lost leadership, and the observation that the member has stopped,
+   * are never dropped.
    *
    * @param term the member's term at the last dropped observation
    * @param count the number of dropped observations, at least 1

@@ -12,9 +12,10 @@ import java.util.function.Function;
 /**
  * Provides settings as strings, and collects the errors found in those settings. There are two
  * sources: the properties passed to {@link io.github.election4j.Election#builderFrom(Function)} and
- * the options of the {@code election} command. Code that reads the settings reports each error and
- * continues, so that the user sees all errors at once. An error that is reported twice is listed
- * only once. Not thread-safe; no argument or result is null.
+ * the options of the {@code election} command. The command refuses options that it does not know,
+ * so only {@code builderFrom} can supply the settings that a provider adds. Code that reads the
+ * settings reports each error and continues, so that the user sees all errors at once. An error
+ * that is reported twice is listed only once. Not thread-safe; no argument or result is null.
  *
  * @since 0.1
  */

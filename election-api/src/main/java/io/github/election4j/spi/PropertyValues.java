@@ -80,7 +80,7 @@ public final class PropertyValues {
   }
 
   /**
-   * Returns a parser that accepts integers within the given bounds.
+   * Returns a parser that accepts integers of up to nine digits within the given bounds.
    *
    * @param least the lower bound
    * @param most the upper bound
@@ -125,7 +125,8 @@ public final class PropertyValues {
   }
 
   /**
-   * Parses a directory path. The directory need not exist.
+   * Parses a directory path. The directory need not exist. A URL is refused, and so is a path in
+   * quotes, with a leading {@code ~}, or with a variable such as {@code $HOME}.
    *
    * @param text the value
    * @return the path
@@ -135,7 +136,7 @@ public final class PropertyValues {
   }
 
   /**
-   * Parses a file path. The file need not exist.
+   * Parses a file path, by the same rules as {@link #directory}. The file need not exist.
    *
    * @param text the value
    * @return the path
@@ -173,7 +174,8 @@ public final class PropertyValues {
   }
 
   /**
-   * Splits a list at its commas. A comma after the last element is accepted.
+   * Splits a list at its commas, and removes the white space around each element. A comma after the
+   * last element is accepted.
    *
    * @param text the value
    * @return the elements

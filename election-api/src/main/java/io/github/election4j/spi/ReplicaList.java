@@ -137,11 +137,12 @@ public final class ReplicaList {
   }
 
   /**
-   * Looks up the replicas. Blocks until the name service or the supplier returns.
+   * Looks up the replicas. Blocks until the name service, the API server or the supplier returns. A
+   * supplier's exception is passed on.
    *
    * @return each listed replica once, ordered by id
-   * @throws UncheckedIOException if the name cannot be resolved, or the {@linkplain #checkedBy
-   *     check} fails
+   * @throws UncheckedIOException if the name cannot be resolved, the pods cannot be listed, or the
+   *     {@linkplain #checkedBy check} fails
    */
   public List<Member> members() {
     Set<String> ids = new HashSet<>();
@@ -212,8 +213,9 @@ public final class ReplicaList {
 
   /**
    * Returns the replicas whose addresses belong to this machine. A new pod or container is not
-   * listed yet, so if no listed address is local, the address to which the machine's host name
-   * resolves is used. Blocks during name lookups.
+   * listed yet, so if no address of a DNS name or a list of pods is local, the address to which the
+   * machine's host name resolves is used, unless it is a loopback address. Blocks during name
+   * lookups.
    *
    * @param listed a result of {@link #members}, or empty if the lookup has failed; not null
    * @return the local replicas, in the given order; empty if there are none
@@ -281,7 +283,7 @@ public final class ReplicaList {
    * addresses. Call this method before {@link #checkedBy}, because the copy does not keep this
    * list's checks.
    *
-   * @return the copy; this instance for a fixed list and for a supplier
+   * @return the copy; this instance for a fixed list, for {@code localhost} and for a supplier
    */
   public ReplicaList preferringIpv6() {
     return source.preferringIpv6().map(ipv6 -> new ReplicaList(ipv6, staleness)).orElse(this);

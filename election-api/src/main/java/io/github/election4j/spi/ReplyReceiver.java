@@ -75,8 +75,9 @@ public interface ReplyReceiver {
   /**
    * Reports that the transport has stopped resending this request, because the other member has
    * cancelled the resending or no longer confirms the request, or because the connection was lost.
-   * Until this call, the leader relies on the transport and does not itself send heartbeats to that
-   * member. This method is not called if this receiver has stopped the resending itself.
+   * Until this call, the leader relies on the transport, and normally sends that member a heartbeat
+   * itself only if the content has changed. This method is not called if this receiver has stopped
+   * the resending itself.
    */
   default void repliesNoMore() {}
 }

@@ -30,9 +30,10 @@ public interface RequestHandler {
    * @param request the request, already checked by the codec; not null
    * @param origin the source of the request; not null
    * @return the reply to send back; never null
-   * @throws RequestRefusedException if there is no reply: the member is closed or failed. If
-   *     possible, the transport notifies the caller that there will be no reply; otherwise it lets
-   *     the call time out
+   * @throws RequestRefusedException if there is no reply, for example because the member is closed
+   *     or failed, or because the request's sender does not match the origin. If possible, the
+   *     transport notifies the caller that there will be no reply; otherwise it lets the call time
+   *     out
    */
   Reply handle(Request request, Origin origin) throws RequestRefusedException;
 
@@ -124,15 +125,15 @@ public interface RequestHandler {
    * process has terminated: see {@link io.github.election4j.ElectionSettings.Lease}.
    *
    * @param memberId the id of the peer; not null
-   * @param incarnation the incarnation (start counter) of the peer's process that this transport
-   *     had connected to at that address
+   * @param incarnation the {@linkplain TransportContext#incarnation() incarnation} of the peer's
+   *     process that this transport had connected to at that address
    */
   default void refused(String memberId, long incarnation) {}
 
   /**
    * The callback through which a handler replies to one request. All methods return without
-   * blocking and may be called from any thread. Only the first call has an effect; later calls, and
-   * calls after the transport was closed, do nothing. No argument may be null.
+   * blocking and may be called from any thread. Only the first reply or refusal is sent, and none
+   * is sent after the transport was closed. No argument may be null.
    *
    * @since 0.1
    */
@@ -178,8 +179,9 @@ public interface RequestHandler {
      * <p>The guarantee must hold no matter which messages are lost or delayed, and no matter when a
      * thread is descheduled. The answer to a repetition should therefore identify the requests
      * being confirmed, and the absence of a refusal must never be treated as a confirmation. {@code
-     * again} may still run during or shortly after the action, but that repetition is not
-     * confirmed. {@code TransportContract} in the test kit checks the guarantee with real threads.
+     * again} may still be running when the action returns, or may run shortly afterwards, but that
+     * repetition is not confirmed. {@code TransportContract} in the test kit checks the guarantee
+     * with real threads.
      *
      * @param reply the reply; not null
      * @param again runs on a transport thread before each repetition is confirmed, for one
@@ -252,7 +254,7 @@ public interface RequestHandler {
      *
      * @param address the address, as human-readable text
      * @param loopback whether the request came from the same machine
-     * @param authenticated ignored: only an authenticated operator may send admin commands
+     * @param authenticated ignored; the speaker is always {@link Speaker.Untold}
      * @deprecated Use the canonical constructor, which takes a {@link Speaker}.
      */
     @Deprecated

@@ -20,11 +20,11 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Calls a transport's {@link RequestHandler} as the {@link Transport} contract requires: only after
- * {@link #serve}, concurrently for concurrent requests, and never after {@link #close} has
- * returned. If the handler throws an exception, the request is refused. This class is an optional
- * helper for blocking transports.
+ * {@link #serve}, concurrently for concurrent requests, and never for a request that arrives after
+ * {@link #close}. If the handler throws an exception, the request is refused. This class is an
+ * optional helper for blocking transports.
  *
- * <p>All methods are thread-safe, and none takes a lock.
+ * <p>All methods are thread-safe, and none holds a lock while it calls the handler.
  *
  * @since 0.1
  */
@@ -147,9 +147,10 @@ public final class ServedHandler {
   }
 
   /**
-   * Stops calling the handler and waits for running calls, for at most 0.9 s. When invoked from
-   * within the handler, this method does not wait for the enclosing handler call. Idempotent. If
-   * the calling thread is interrupted, the method stops waiting and restores the interrupt status.
+   * Stops calling the handler and waits for running calls of {@link #handle}, for at most 0.9 s.
+   * When invoked from within the handler, this method does not wait for the enclosing handler call.
+   * Idempotent. If the calling thread is interrupted, the method stops waiting and restores the
+   * interrupt status.
    */
   public void close() {
     handler.set(CLOSED);

@@ -16,8 +16,9 @@ import java.util.Set;
 public sealed interface Speaker {
 
   /**
-   * A peer that the transport does not identify. Every request is trusted, so use such a transport
-   * only in a trusted network.
+   * A peer that the transport does not identify. Such a peer can pose as any member, so use such a
+   * transport only in a trusted network. The setting {@code allow-admin} still restricts its admin
+   * commands.
    *
    * @since 0.1
    */
@@ -42,9 +43,10 @@ public sealed interface Speaker {
    * A peer that is authenticated for this transport's group. Identities that the peer has in other
    * groups are not included.
    *
-   * @param memberIds the authenticated member ids; empty for an operator; not null
-   * @param operator whether the peer is an authenticated operator and may send admin commands; a
-   *     member's certificate does not authenticate an operator
+   * @param memberIds the authenticated member ids; empty for an operator's request; not null
+   * @param operator whether the peer is an authenticated operator, who may send admin commands to a
+   *     member with {@code allow-admin tls}; a member's certificate does not authenticate an
+   *     operator
    * @since 0.1
    */
   record Proved(Set<String> memberIds, boolean operator) implements Speaker {

@@ -39,8 +39,9 @@ public interface Transport extends AutoCloseable {
   void serve(RequestHandler handler);
 
   /**
-   * Sends a request and waits for its reply. Blocks the calling thread, which is a virtual thread,
-   * for at most the timeout. May be called before {@link #serve}.
+   * Sends a request and waits for its reply. Blocks the calling thread for at most the timeout. The
+   * engine normally calls this method on a virtual thread, but uses platform threads while virtual
+   * threads are starved. May be called before {@link #serve}.
    *
    * @param member the member to send the request to; its address is resolved again for each new
    *     connection; not null
@@ -64,15 +65,17 @@ public interface Transport extends AutoCloseable {
    * and close its other connections. Returns without blocking. The default implementation does
    * nothing. Calls to members that are not in the list must still work.
    *
-   * @param peers all other members; not null
+   * @param peers all other members or, for a replica, those to which it needs a connection; not
+   *     null
    */
   default void peersChanged(java.util.Collection<Member> peers) {}
 
   /**
    * Returns this transport's counters for operators, such as the number of connections and refusals
    * since the transport was opened. Each counter has a fixed, short name of lower-case words joined
-   * by hyphens, and never decreases. Returns without blocking, even after {@link #close()}. The
-   * default implementation has no counters.
+   * by hyphens. A count never decreases, but a value may also be a gauge, such as the time at which
+   * a certificate expires. Returns without blocking, even after {@link #close()}. The default
+   * implementation has no counters.
    *
    * @return names and values, in display order; never null
    */
@@ -85,11 +88,12 @@ public interface Transport extends AutoCloseable {
    * {@link RequestHandler#failed} has returned. Until then the transport must not refuse
    * connections, because peers would conclude that the member is dead while it may still be active.
    *
-   * <p>When this method returns, the address is free, the handler is not called again, and all of
-   * the transport's threads terminate. Every pending and later {@link #call} throws {@link
-   * IOException}. Takes at most a second. Idempotent; never throws. May be called from a handler,
-   * in which case it does not wait for that handler to return. If the calling thread is
-   * interrupted, the method continues without waiting and restores the interrupt status.
+   * <p>When this method returns, the handler is not called again. The address is free and the
+   * transport's threads terminate, unless another open transport shares them. Every pending and
+   * later {@link #call} throws {@link IOException}. Takes at most a second. Idempotent; never
+   * throws. May be called from a handler, in which case it does not wait for that handler to
+   * return. If the calling thread is interrupted, the method continues without waiting and restores
+   * the interrupt status.
    */
   @Override
   void close();

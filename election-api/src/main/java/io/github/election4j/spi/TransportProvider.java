@@ -76,9 +76,11 @@ public interface TransportProvider {
   /**
    * Applies the properties that belong to this transport. A builder that was {@linkplain
    * io.github.election4j.Election#builderFrom(java.util.function.Function) made from properties}
-   * calls this method before anything is opened. May block to read files. The default
-   * implementation does not support any properties, and rejects {@code bind} and the TLS
-   * properties, so that they are not silently ignored.
+   * calls this method before anything is opened, and so does the {@code election} command. May
+   * block to read files. The default implementation does not support any properties, and rejects
+   * {@code bind} and the TLS properties, so that they are not silently ignored. An override that
+   * does not support these properties should therefore also call the default implementation, for
+   * example as {@code ByteTransport.super.withProperties(properties, groups)}.
    *
    * @param properties all of the member's properties; report errors to this source; not null
    * @param groups the groups in which the member will use the transport; not null

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * Stores a member's vote record, which must survive a crash. The engine calls one method at a time,
  * but not always from the same thread. {@link #load} and {@link #save} may block for disk I/O. The
- * member is blocked during these calls, so a store must not call the {@link
+ * member may be waiting for these calls, so a store must not call the {@link
  * io.github.election4j.Election} that it serves, nor wait for another thread that calls that {@code
  * Election}.
  *

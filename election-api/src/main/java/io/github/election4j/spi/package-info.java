@@ -25,9 +25,9 @@
  *       io.github.election4j.spi.ForeignPeerException} and {@link
  *       io.github.election4j.spi.RequestRefusedException}.
  *   <li>{@link io.github.election4j.spi.ServedHandler} and {@link io.github.election4j.spi.Turn}
- *       are optional helpers. A provider that has settings of its own reads them from a {@link
- *       io.github.election4j.spi.PropertySource}, with the parsers of {@link
- *       io.github.election4j.spi.PropertyValues}.
+ *       are optional helpers. If the builder was made from properties, a provider can read settings
+ *       of its own from a {@link io.github.election4j.spi.PropertySource}, with the parsers of
+ *       {@link io.github.election4j.spi.PropertyValues}.
  * </ul>
  *
  * <h2>For vote stores</h2>
@@ -50,6 +50,6 @@
  * <h2>Tests</h2>
  *
  * <p>This module's test-jar contains abstract test classes for the transport contract and the vote
- * store contract, with a test for each requirement.
+ * store contract.
  */
 package io.github.election4j.spi;

@@ -14,8 +14,8 @@ import io.github.election4j.internal.address.HostPort;
  * @param priority the member's rank among candidates, where a higher value is preferred; 0 makes a
  *     voter a witness, which votes and never leads
  * @param voter whether the member votes; an observer only follows the leader
- * @param identity the random number that identified the member's state directory when the member
- *     first confirmed a configuration, or one of the {@code _IDENTITY} constants
+ * @param identity the {@linkplain Sender#identity() identity} that the member had when it first
+ *     confirmed a configuration, or one of the {@code _IDENTITY} constants
  * @since 0.1
  */
 public record ConfigurationMember(
@@ -23,7 +23,8 @@ public record ConfigurationMember(
 
   /**
    * The value of {@link #identity()} for an initial member that has not confirmed a configuration
-   * yet. Until the member confirms a configuration, its priority is taken from its own messages.
+   * yet. Until the member confirms a configuration, its priority is taken from its own messages. A
+   * reply also uses this value to conceal an identity.
    */
   public static final long UNKNOWN_IDENTITY = 0;
 
@@ -34,8 +35,9 @@ public record ConfigurationMember(
   public static final long EXPECTED_IDENTITY = 1;
 
   /**
-   * The value of {@link #identity()} for every member that keeps its votes in memory. The identity
-   * of such a member therefore does not change when the member restarts and forgets its votes.
+   * The value of {@link #identity()} for every member that was started with {@code
+   * volatileVotes()}. The identity of such a member therefore does not change when the member
+   * restarts and forgets its votes. A replica has a random identity instead.
    */
   public static final long VOLATILE_IDENTITY = 2;
 

@@ -20,14 +20,18 @@ public sealed interface ControlReply extends Reply {
   /**
    * A member's view of itself and the cluster.
    *
-   * @param sender the member
+   * @param sender the member's id, and the priority with which the member was started. The identity
+   *     is 0, and the incarnation holds status flags instead of a number
    * @param role the member's role
    * @param term the member's term
    * @param leader the id of the leader, if known to the member
    * @param active whether the member leads with a valid lease
    * @param leaseRemainingNanos the remaining lease time in nanoseconds; 0 if the member holds no
    *     lease
-   * @param configuration the configuration that the member holds
+   * @param configuration the configuration that the member holds, with 0 for each identity. The
+   *     addresses are empty unless the caller is on the member's machine or is an authenticated
+   *     operator. An initial witness shows its own priority 0 even before the leader has recorded
+   *     that priority
    * @since 0.1
    */
   record StatusReply(
@@ -55,8 +59,8 @@ public sealed interface ControlReply extends Reply {
    * @param diagnosis why the member has no leader, why the leader cannot reach the member, or which
    *     job the member's hand-over is waiting for, as human-readable text; empty if there is
    *     nothing to report
-   * @param peers the other members
-   * @param counters the counters since the member started, by name; at most {@link
+   * @param peers the other members; a member omits those that do not fit into the message
+   * @param counters the member's counters, gauges and current timeouts, by name; at most {@link
    *     WireLimits#MAX_COUNTERS}, in display order
    * @since 0.1
    */
@@ -89,12 +93,12 @@ public sealed interface ControlReply extends Reply {
   }
 
   /**
-   * The result of an admin command.
+   * The result of an admin command, or the refusal of a {@link ControlRequest.PeersRequest}.
    *
    * @param outcome whether the command was carried out, and if not, why
    * @param detail a human-readable sentence
-   * @param leader the leader's id, if the member knows it and the command must be sent to the
-   *     leader
+   * @param leader the leader's id, if the member knows it. After {@link Outcome#NOT_LEADER}, send
+   *     the command there
    * @since 0.1
    */
   record OrderReply(Outcome outcome, String detail, Optional<String> leader)
@@ -119,14 +123,16 @@ public sealed interface ControlReply extends Reply {
     DONE(0),
     /** The command was rejected, because the caller may not send admin commands. */
     NOT_ALLOWED(1),
-    /** The command was rejected, because the member is not the leader. */
+    /** The member is not the leader, or has lost the leadership during the command. */
     NOT_LEADER(2),
     /**
-     * The command was started but did not finish; {@link OrderReply#detail()} states the current
-     * configuration.
+     * The command was started but did not finish in time. For a membership change, {@link
+     * OrderReply#detail()} states the current configuration.
      */
     NOT_FINISHED(3),
-    /** The command was rejected, because the request is invalid. */
+    /**
+     * The command was rejected, because the request is invalid or cannot be carried out at present.
+     */
     INVALID(4),
     /** The command was rejected, because it was based on an older configuration. */
     OUTDATED(5);

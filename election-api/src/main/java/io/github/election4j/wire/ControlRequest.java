@@ -63,7 +63,8 @@ public sealed interface ControlRequest extends Request {
    * @param basedOn the configuration that the new list is based on, so that two operators cannot
    *     undo each other's changes by accident; {@link ConfigurationId#NONE} to accept any current
    *     configuration
-   * @param timeoutNanos how long the leader may take, in nanoseconds
+   * @param timeoutNanos how long the leader waits for the change before it replies, in nanoseconds.
+   *     A change that has begun continues after that time
    * @since 0.1
    */
   record UpdateMembersRequest(

@@ -37,11 +37,13 @@ public sealed interface PeerReply extends Reply {
   record PreVoteReply(ReplyHeader header) implements PeerReply {}
 
   /**
-   * The answer to {@link PeerRequest.VoteRequest}. The reply is not sent until the vote is durable.
+   * The answer to {@link PeerRequest.VoteRequest}. A reply that grants the vote is not sent until
+   * the vote is durable.
    *
    * @param header the reply header; its verdict is {@code GRANTED} if the candidate got the vote
    * @param remainingPromiseNanos how much longer the voter is committed to the lease of any other
-   *     leader; in nanoseconds, measured by the voter's clock at the moment of the reply
+   *     leader; in nanoseconds, measured by the voter's clock when it granted the vote; 0 in a
+   *     refusal
    * @since 0.1
    */
   record VoteReply(ReplyHeader header, long remainingPromiseNanos) implements PeerReply {

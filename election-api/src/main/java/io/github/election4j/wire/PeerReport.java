@@ -23,10 +23,7 @@ import java.util.OptionalLong;
 public record PeerReport(
     String id, String address, Contact contact, Optional<String> trouble, boolean useless) {
 
-  /**
-   * The maximum length of the {@code trouble} text, in bytes of UTF-8. With this limit the reports
-   * of all members fit into one message.
-   */
+  /** The maximum length of the {@code trouble} text, in bytes of UTF-8. */
   public static final int MAX_TROUBLE_BYTES = 320;
 
   /** Creates an instance, and checks that each component is within its bounds. */

@@ -85,10 +85,10 @@ public final class PlainText {
   }
 
   /**
-   * Returns the text without control characters, but keeps its line breaks and tabs.
+   * Returns the text without control characters, but keeps its line feeds and tabs.
    *
    * @param text the text to print; not null
-   * @return the same as {@link #line}, but with line breaks and tabs unchanged; never null
+   * @return the same as {@link #line}, but with line feeds and tabs unchanged; never null
    */
   public static String lines(String text) {
     return isPrintableAscii(text) ? text : without(Patterns.NOT_IN_LINES, text);

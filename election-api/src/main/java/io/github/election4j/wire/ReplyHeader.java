@@ -30,18 +30,19 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
   }
 
   /**
-   * Information in a reply that the requester may not have yet.
+   * Information in a reply that the requester may not have yet. A member omits the hints that the
+   * requester does not need or may not see.
    *
    * @param leader the leader known to the answering member, so that a requester with partial
-   *     connectivity learns of that leader
+   *     connectivity learns of that leader. A reply that grants a heartbeat contains this hint only
+   *     to signal that the follower is not eligible
    * @param configuration the answering member's configuration, if it is newer than the requester's
    *     configuration, or if the two members have different initial members ({@link
    *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, early pre-release versions
    *     (previews 1 to 3) forward the member list of a third member here, and the requester ignores
    *     that list
-   * @param incarnation the latest known {@linkplain Sender#incarnation() incarnation} (start
-   *     counter) of the requester, if the request was refused because an earlier incarnation sent
-   *     it
+   * @param incarnation the latest known {@linkplain Sender#incarnation() incarnation} of the
+   *     requester, if the request was refused because its incarnation was lower
    * @since 0.1
    */
   public record Hints(

@@ -8,9 +8,13 @@ package io.github.election4j.wire;
  * The sender of a message.
  *
  * @param id the sender's member id
- * @param incarnation a number that increases with each start of the sender's process; messages with
- *     an outdated incarnation have no effect
- * @param identity the random number that identifies the sender's state directory
+ * @param incarnation a number that distinguishes the starts of the sender. A persistent member
+ *     counts its starts, and begins again at 1 if it has lost its disk. A replica starts with its
+ *     wall-clock time, and a member with {@code volatileVotes()} starts with a random number. A
+ *     receiver refuses a request if it knows a higher incarnation with the same id and identity
+ * @param identity the random number that identifies the sender's state directory or, for a replica,
+ *     its state in memory. The value is {@link ConfigurationMember#VOLATILE_IDENTITY} with {@code
+ *     volatileVotes()}, and 0 in a reply that conceals the identity
  * @param priority the sender's configured priority; for an initial member, this value applies until
  *     the leader records the priority in a configuration
  * @since 0.1
@@ -31,7 +35,7 @@ public record Sender(String id, long incarnation, long identity, int priority) {
    * Creates a sender with the default priority.
    *
    * @param id the sender's member id
-   * @param incarnation increases with each start of the sender's process
+   * @param incarnation distinguishes the starts of the sender
    * @param identity the identity of the sender's state directory
    */
   public Sender(String id, long incarnation, long identity) {

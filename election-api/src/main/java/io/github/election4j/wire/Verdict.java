@@ -6,7 +6,8 @@ package io.github.election4j.wire;
 
 /**
  * A member's decision on a request: either {@link #GRANTED}, or the reason for the refusal. The
- * codes are part of the wire format.
+ * codes are part of the wire format. Replicas also use some of the codes, with other meanings, to
+ * report their state to each other.
  *
  * @since 0.1
  */
@@ -28,32 +29,35 @@ public enum Verdict {
   CONFIGURATION_OLDER(4),
   /** The answering member's configuration does not contain the sender. */
   NOT_A_MEMBER(5),
-  /** The sender is a member, but not a voter that may lead. */
+  /**
+   * The sender is a member, but not a voter that may lead. In the reply to a {@link
+   * PeerRequest.TimeoutNow}, this verdict means that the answering member cannot campaign.
+   */
   NOT_ELIGIBLE(6),
   /** The answering member is not a voter. */
   NOT_A_VOTER(7),
   /**
-   * The message was sent before the sender's latest restart, so it carries an outdated {@link
-   * Sender#incarnation()}.
+   * The answering member knows a higher {@link Sender#incarnation()} of the sender, usually because
+   * the message was sent before the sender's latest restart.
    */
   STALE_INCARNATION(8),
   /**
-   * The sender's state directory has changed since the sender first confirmed a configuration,
-   * because its disk was wiped.
+   * The sender's state directory has changed since the sender first confirmed a configuration, for
+   * example because its disk was wiped.
    */
   WRONG_IDENTITY(9),
   /** The sender and the answering member were started with different lists of initial members. */
   FOUNDERS_DIFFER(10),
   /**
    * The answering member cannot grant the request at present. This happens, for example, if that
-   * member is starting, closed or failed, has just restarted, or has found initial members with a
+   * member is starting or stopping, has just restarted, or has found initial members with a
    * different member list. This verdict is also returned if an older process with the sender's id
    * may still be running.
    */
   UNAVAILABLE(11),
   /**
-   * The request contains values that a correct member would never send, so it was refused without
-   * further checks.
+   * The request contains values that the answering member does not accept, such as a term that is
+   * far too high, or a lease that is much longer than its own timing allows.
    */
   IMPLAUSIBLE(12),
   /** The sender is a second process: an older process with the same member id is still running. */

@@ -58,7 +58,7 @@ public record VoteRecord(
   /**
    * A term, and the vote that the member has cast in that term.
    *
-   * @param term the latest term that the member has seen
+   * @param term the member's current term
    * @param vote the id of the candidate that the member voted for in that term, if any
    * @since 0.1
    */

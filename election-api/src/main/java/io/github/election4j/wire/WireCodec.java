@@ -15,8 +15,9 @@ import java.nio.charset.StandardCharsets;
  * <p>The bytes begin with the magic {@code E4JM}, the protocol version (one byte), the kind of
  * message (one byte) and the name of the group. The fields follow in the order of the record
  * components. Numbers are big-endian. A string is written as a two-byte length, followed by UTF-8.
- * An optional field is preceded by a flag of 0 or 1. A message has exactly one encoding. The bytes
- * do not contain the total length: a transport over a byte stream must send the length first.
+ * An optional field is preceded by a flag of 0 or 1; a reply has the flag for its incarnation hint
+ * only with {@link Verdict#STALE_INCARNATION}. The bytes do not contain the total length: a
+ * transport over a byte stream must send the length first.
  *
  * <p>For any input, decoding either returns a message or throws a {@link WireFormatException}; no
  * other exception is thrown. Decoding allocates at most a small multiple of the size of its input.
@@ -48,7 +49,8 @@ public final class WireCodec {
    * Encodes a message.
    *
    * @param message the message; not null
-   * @return a new array of at most {@link WireLimits#MAX_MESSAGE_BYTES} bytes
+   * @return a new array. Only a {@link ControlReply.PeersReply} can exceed {@link
+   *     WireLimits#MAX_MESSAGE_BYTES}, and the engine shortens its own replies to fit
    */
   public byte[] encode(Message message) {
     WireWriter out = writeFrameHeader(MessageKind.of(message));

@@ -28,7 +28,7 @@ public final class WireFormatException extends IOException {
     UNKNOWN_VERSION,
     /** The kind of message is unknown. */
     UNKNOWN_KIND,
-    /** The message is a reply instead of a request, or a request instead of a reply. */
+    /** The message is not the request, reply or envelope that was expected. */
     WRONG_KIND,
     /** The message belongs to another group. */
     WRONG_GROUP,

@@ -5,7 +5,7 @@
 package io.github.election4j.wire;
 
 /**
- * The bounds of all values in messages and vote records.
+ * The bounds of the values in messages and vote records.
  *
  * <p>Received values are checked against these bounds before they are used, so no peer can make a
  * member allocate memory without limit or adopt an arbitrarily high term.
@@ -46,7 +46,7 @@ public final class WireLimits {
   /** The highest priority of a member; a priority of 0 makes a member a witness. */
   public static final int MAX_PRIORITY = 1_000_000;
 
-  /** The maximum size of an encoded message, in bytes. */
+  /** The size of the largest encoded message that a member sends or accepts, in bytes. */
   public static final int MAX_MESSAGE_BYTES = 256 * 1_024;
 
   /** The maximum size of an encoded vote record, in bytes. */
