@@ -19,8 +19,14 @@ public enum Activation {
   /**
    * The new leader becomes active when every commitment to an earlier leader's lease has expired or
    * has been released. This is the default. At most one member is active at any instant, as long as
-   * the rate of every clock is within the configured drift. After a crash, the new leader waits for
-   * at most the lease duration. After a hand-over, it does not wait.
+   * all members use this mode and the rate of every clock is within the configured drift. {@link
+   * ElectionBuilder#replicas(String)}, {@link ElectionBuilder#volatileVotes()} and {@link
+   * ElectionBuilder#refusedMeansDead} state further conditions.
+   *
+   * <p>After a crash, the new leader waits for up to the lease duration. After a hand-over that
+   * released the lease, it normally does not wait. However, a persistent member that has just
+   * restarted keeps its earlier commitment for one more lease duration. The new leader waits for
+   * that commitment if it is that member or has that member's vote.
    */
   WHEN_EXCLUSIVE,
   /**

@@ -35,10 +35,14 @@ import java.util.function.UnaryOperator;
  *       #voteStore} and {@link #volatileVotes()}.
  * </ul>
  *
- * <p>All other settings have defaults, which {@link #settings()} returns. Give all members of a
- * cluster the same settings. The initial members of a cluster must have the same list of members.
+ * <p>All other settings have defaults. Give all members of a cluster the same settings, apart from
+ * those that describe one member, such as its address and its priority. The initial members of a
+ * cluster must have the same list of members.
  *
- * <p>{@link #start()} validates all settings and reports all errors together. Only a null argument
+ * <p><b>The timing values depend on each other.</b> Setting one of them, even to its default,
+ * changes the others: see {@link #timing}.
+ *
+ * <p>{@link #start()} validates the settings and reports the errors together. Only a null argument
  * is rejected immediately, with a {@link NullPointerException} whose message is the parameter's
  * name. A builder is not thread-safe. A builder can be reused after {@code start()}.
  *
@@ -80,17 +84,18 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Makes this member a replica: one of any number of interchangeable processes that have neither
-   * stable names nor disks, such as the pods of a Deployment. Use this method with {@link
+   * Makes this member a replica: one of a set of interchangeable processes that have neither stable
+   * names nor disks, such as the pods of a Deployment. Use this method with {@link
    * Election#builder()}, instead of setting the members and a state directory. The member's id is
-   * its address. The leader adds and removes members automatically, so calls to {@link
+   * derived from its address. The leader adds and removes members automatically, so calls to {@link
    * Election#updateMembers} and {@link Election#syncMembers} are rejected.
    *
-   * <p>At most one leader is active, <b>provided that the replica list contains every running
-   * process.</b> The list may be out of date by up to the {@linkplain #replicaStaleness staleness}
-   * setting. A cluster is bootstrapped only when every listed process has responded and has been
-   * running for at least the staleness period. The same condition applies after most voters have
-   * crashed at the same time.
+   * <p>With the default {@link #activation}, at most one leader is active, <b>provided that the
+   * replica list contains every running process.</b> The list may be out of date by up to the
+   * {@linkplain #replicaStaleness staleness} setting. A cluster is bootstrapped only when every
+   * listed process has responded and has been running for at least the staleness period. If a
+   * majority of the voters is lost at the same time, the replicas bootstrap a new cluster under the
+   * same condition.
    *
    * <p>On Kubernetes, prefer a list of pods. The staleness of such a list is zero, so the first
    * leader is elected within seconds. A list of pods requires the artifact {@code
@@ -99,11 +104,12 @@ public final class ElectionBuilder {
    * <p>{@link #start()} rejects the following replica lists, which cannot be correct:
    *
    * <ul>
-   *   <li>a DNS name that is this machine's host name;
+   *   <li>a DNS name that is this machine's host name, unless the name is {@code localhost};
    *   <li>a DNS name that resolves to a single loopback address, unless the name is {@code
    *       localhost} or {@link #replicaAddress} is a loopback address;
    *   <li>a fixed list that contains the same address in two spellings, or a host name that has
-   *       several addresses.
+   *       several addresses. This machine's own name is accepted, and so is a name with one IPv4
+   *       address and further IPv6 addresses.
    * </ul>
    *
    * @param addresses the replica list, in one of three forms: a single {@code NAME:PORT}, which
@@ -125,11 +131,18 @@ public final class ElectionBuilder {
    * Makes this member a replica, as {@link #replicas(String)} does, but takes the replica list from
    * a supplier.
    *
+   * <p><b>Also set {@link #replicaAddress}.</b> The replica then starts without calling the
+   * supplier, and waits if the supplier fails or does not list the replica yet. Without that
+   * setting, {@link #start()} calls the supplier once to find this machine's address, and throws if
+   * the supplier fails or returns no address of this machine.
+   *
+   * <p>After the start, the supplier is called about once a second on a virtual thread while this
+   * member is the leader or is looking for a leader. If the supplier then throws or returns an
+   * empty collection, the call has no effect, and the supplier is called again.
+   *
    * @param addresses returns the addresses of all running replicas, spelled the same on every
-   *     replica. The supplier is called about once a second on a virtual thread while this member
-   *     is the leader or has no known leader, and once by {@link #start()} unless {@link
-   *     #replicaAddress} is set. The supplier may block. If the supplier throws or returns an empty
-   *     collection, the call has no effect
+   *     replica. The supplier may block, but a call that takes more than 5 s may be interrupted and
+   *     repeated
    * @return this builder
    */
   public ElectionBuilder replicas(Supplier<? extends Collection<String>> addresses) {
@@ -184,8 +197,8 @@ public final class ElectionBuilder {
    * it is removed from the cluster and added again, for example with {@code election members
    * replace}. The member can keep its id.
    *
-   * <p>A process that takes part in several groups uses the same directory and the same member id
-   * for all groups. The groups then share fsyncs.
+   * <p>A process that takes part in several groups can use one directory for all groups, if it has
+   * the same member id in each group. The groups then share fsyncs.
    *
    * @param directory on a local disk; created if it does not exist
    * @return this builder
@@ -234,14 +247,17 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the task grace period, which is how long a hand-over waits for tasks to end. If a task
-   * takes longer, the lease is not released, and the next leader starts when the lease has expired,
-   * even if the task is still running. A {@linkplain Election#runJobIfLeader job} is interrupted
-   * after nine tenths of the grace period; any other task is interrupted immediately.
+   * Sets the grace period, which is how long a hand-over waits for tasks and jobs to end. The
+   * default is 1 s, or 15 s for {@linkplain Election#schedule scheduled jobs}. The given value
+   * replaces both defaults, so <b>a value below 15 s shortens the wait for scheduled jobs.</b>
    *
-   * @param grace 0 to 60 minutes, and at most two thirds of the close timeout. If the close timeout
-   *     is not set, its default is raised to satisfy this rule. The default is 1 s, or 15 s for
-   *     {@linkplain Election#schedule scheduled jobs}
+   * <p>A hand-over interrupts a scheduled job, or a job of {@link Election#runJobIfLeader}, after
+   * nine tenths of the grace period. It interrupts any other task immediately. If a task or job is
+   * still running after the grace period, the lease is not released, and the next leader starts
+   * when the lease has expired, even if that task or job has not ended.
+   *
+   * @param grace 0 to 60 minutes, and at most two thirds of the {@linkplain #closeTimeout close
+   *     timeout}. If the close timeout is not set, it is raised as far as this rule requires
    * @return this builder
    */
   public ElectionBuilder taskGrace(Duration grace) {
@@ -250,13 +266,18 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets how long {@link Election#close()} may take in total. A replica whose vote the other
-   * members still need may take longer, by up to the duration of one failover, which is 7 s with
-   * the default timeouts.
+   * Sets how long {@link Election#close()} may take. The default is 2 s, or 22.5 s while
+   * {@linkplain Election#schedule jobs are scheduled}. The given value replaces both defaults. If
+   * the {@linkplain #taskGrace grace period} is not set, it is limited to two thirds of the given
+   * value, so <b>a value below 22.5 s shortens the wait for scheduled jobs.</b> A higher value does
+   * not lengthen the grace period.
    *
-   * @param timeout at least one and a half times the task grace period, and at most 90 minutes. If
-   *     the grace period is not set, its default is lowered to satisfy this rule. The default is 2
-   *     s, or 22.5 s while {@linkplain Election#schedule jobs are scheduled}
+   * <p>A replica whose vote the other members still need may take longer to close, by up to 7 s
+   * with the default timing. That time is two maximum election timeouts plus the lease duration,
+   * all {@linkplain #stretchUpTo(Duration) stretched} to their limit.
+   *
+   * @param timeout 1 ms to 90 minutes, and at least one and a half times the grace period if that
+   *     is set
    * @return this builder
    */
   public ElectionBuilder closeTimeout(Duration timeout) {
@@ -266,24 +287,26 @@ public final class ElectionBuilder {
 
   /**
    * Starts the member. Blocks until the member's stored state has been read and its address is
-   * bound, so the duration depends on the disk. This method does not wait for a leader: see {@link
-   * Election#awaitLeader}.
+   * bound, so the duration depends on the disk and on any name lookups. This method does not wait
+   * for a leader: see {@link Election#awaitLeader}.
    *
    * @return the running member, which the caller must close
-   * @throws ConfigurationException if the settings are invalid; the exception lists all errors, and
+   * @throws ConfigurationException if the settings are invalid; the exception lists the errors, and
    *     nothing was started
-   * @throws ElectionException if the member cannot start: the address is in use, the state
-   *     directory belongs to another member, cannot be written or is in use, or the process has
-   *     65,535 open {@code Election} instances; nothing is left open
+   * @throws ElectionException if the member cannot start, for example because the address is in
+   *     use, the state directory belongs to another member, cannot be written or is in use, or the
+   *     process has 65,535 open {@code Election} instances; nothing is left open
    */
   public Election start() {
     return checked(new Providers()).get();
   }
 
   /**
-   * Adds a listener that receives all events, starting with the first event.
+   * Adds a listener that receives the events from the start of the member. A listener that falls
+   * far behind misses events: see {@link ElectionEvent.EventsLeftOut}.
    *
-   * @param listener called in order, on its own virtual thread
+   * @param listener called in order, on its own thread, which is virtual unless {@link
+   *     #platformThreads()} is set
    * @return this builder
    */
   public ElectionBuilder listener(ElectionListener listener) {
@@ -305,11 +328,14 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Runs tasks and listeners on platform threads instead of virtual threads. Use this option for
-   * CPU-bound code and for code that pins its carrier thread (files, native code): a few such tasks
-   * can starve all virtual threads of the process. Each running task and each listener then takes
-   * about a megabyte of address space. With either kind of thread, the lease does not depend on the
-   * threads of tasks and listeners.
+   * Runs tasks, scheduled jobs and listeners on platform threads instead of virtual threads. Use
+   * this option for CPU-bound code and for code that pins its carrier thread (files, native code):
+   * a few such tasks can starve all virtual threads of the process. Each running task and each
+   * listener then takes one or two megabytes of address space for its stack. Successive runs of a
+   * frequent job can share a thread, so a {@link ThreadLocal} may keep its value between runs.
+   *
+   * <p>Starved virtual threads never delay the end of a lease. They delay heartbeats only with a
+   * custom transport that blocks.
    *
    * @return this builder
    */
@@ -319,19 +345,23 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the address of this replica. By default, the replica uses the first address in the replica
-   * list that belongs to this machine and is free. If a DNS name does not list this machine yet,
-   * the replica uses the address of the machine's host name. Until the replica belongs to a
-   * cluster, it can switch addresses: it does so if the replica list omits the current address but
-   * contains another address of this machine. The replica's {@linkplain ElectionStatus#memberId id}
-   * then changes, but its tasks and listeners remain registered.
+   * Sets the address of this replica. By default, the replica uses a listed address that belongs to
+   * this machine and is free. It tries these addresses in sorted order, but prefers an address that
+   * another election in this process has used. If a DNS name does not list this machine yet, the
+   * replica uses the address of the machine's host name.
+   *
+   * <p>While a replica that has chosen its own address belongs to no cluster, it may switch
+   * addresses if the replica list omits the current address but contains another address of this
+   * machine. The replica's {@linkplain ElectionStatus#memberId id} then changes, but its tasks and
+   * listeners remain registered.
    *
    * <p>A replica never switches away from an address that is set with this method. If the address
    * is an IPv6 address, the replica uses the IPv6 addresses of a DNS name that has both IPv4 and
    * IPv6 addresses. In that case, set an IPv6 address on every replica.
    *
-   * @param address {@code HOST:PORT}. The port is optional, unless a fixed list contains the host
-   *     more than once. With a supplier, use exactly the string that the supplier returns
+   * @param address {@code HOST:PORT}. A fixed list must contain the address. The port is optional,
+   *     unless a fixed list contains the host more than once. With a supplier, use exactly the
+   *     string that the supplier returns
    * @return this builder
    */
   public ElectionBuilder replicaAddress(String address) {
@@ -345,7 +375,8 @@ public final class ElectionBuilder {
    * no zones are set, the leader spreads the voters across address ranges. Applies only to
    * replicas.
    *
-   * @param zone the name of the zone; not blank, and at most 253 characters; none by default
+   * @param zone the name of the zone; not blank, and at most 253 characters. With a list of pods,
+   *     the default is the pod's node; otherwise there is no default
    * @return this builder
    */
   public ElectionBuilder replicaZone(String zone) {
@@ -356,13 +387,13 @@ public final class ElectionBuilder {
   /**
    * Sets the <em>staleness</em> of the replica list: the maximum time that the list may take to
    * reflect the running processes, including the delay of all caches. Cluster bootstrap is delayed
-   * by this time. A value that is too low can result in two active leaders.
+   * by at least this time. A value that is too low can result in two active leaders.
    *
-   * @param longest the maximum lag. The default is 0 for a fixed list, for pods and for {@code
-   *     localhost}, and 70 s for a supplier. For a DNS name, the default is 40 s plus the JVM's
-   *     address cache time ({@code networkaddress.cache.ttl}, counted as at least 30 s), which
-   *     usually totals 70 s. A value below the cache time in the JVM's properties is raised to the
-   *     cache time, with a warning
+   * @param longest the maximum lag, 0 to 1 hour. The default is 0 for a fixed list, for pods and
+   *     for {@code localhost}, and 70 s for a supplier. For a DNS name, the default is 40 s plus
+   *     the JVM's address cache time ({@code networkaddress.cache.ttl}, counted as at least 30 s),
+   *     which usually totals 70 s. With a DNS name, a value below the cache time in the JVM's
+   *     properties is raised to the cache time, with a warning
    * @return this builder
    */
   public ElectionBuilder replicaStaleness(Duration longest) {
@@ -384,9 +415,10 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Makes this member join a running cluster instead of bootstrapping a new cluster. The member
-   * starts without a list of members and does not campaign. The leader sends it the list once an
-   * operator has added the member by calling {@link Election#updateMembers} on the leader.
+   * Makes this member join a running cluster instead of bootstrapping a new cluster. At its first
+   * start, the member has no list of members and does not campaign. The leader sends it the list
+   * once the member has been added, for example with {@link Election#updateMembers}. After a
+   * restart, the member uses the list that it has stored.
    *
    * @param address the address of this member
    * @return this builder
@@ -398,11 +430,11 @@ public final class ElectionBuilder {
 
   /**
    * Bootstraps the cluster from members that discover each other, instead of from a fixed list.
-   * Each member calls the supplier until the result contains at least {@code count} members. The
-   * first {@code count} of those members, ordered by id, become the initial members, and any other
-   * member joins as with {@link #joining}. Pass only this member itself to {@link #member(String,
-   * String)}. A member whose stored state shows that it already belongs to a cluster does not call
-   * the supplier.
+   * Each member calls the supplier until the member belongs to a cluster. When two consecutive
+   * results are equal and contain at least {@code count} members, the first {@code count} of those
+   * members, ordered by id, become the initial members, and any other member joins as with {@link
+   * #joining}. Pass only this member itself to {@link #member(String, String)}. A member whose
+   * stored state shows that it already belongs to a cluster does not call the supplier.
    *
    * <p>All members must use the same count, and their suppliers must eventually return the same
    * members. No member becomes the leader until all initial members have the same list, and every
@@ -411,11 +443,11 @@ public final class ElectionBuilder {
    * cluster.
    *
    * <p>An initial member uses the priority assigned by the supplier, unless the member sets a
-   * {@link #priority} other than the default. If the supplier does not assign priorities and
-   * several groups discover their members at the same address, {@link Member#rankedFor} assigns the
-   * priorities in each group.
+   * {@link #priority} other than the default. If the supplier assigns no priority above the
+   * default, and several groups in this process discover their members at the same address, {@link
+   * Member#rankedFor} assigns the priorities in each group.
    *
-   * @param count the number of initial members; at least 2
+   * @param count the number of initial members; at least 2, and at least the {@link #minimumQuorum}
    * @param supplier supplies the members, for example {@link MemberSuppliers#hosts}. The supplier
    *     is called about once a second on its own virtual thread, and may block. If the supplier
    *     throws, or returns null or a list that violates the {@link MembershipRules}, the error is
@@ -439,7 +471,7 @@ public final class ElectionBuilder {
    * Election#updateMembers}, {@link Election#syncMembers}, the command {@code election members} and
    * a recovery can change the recorded priority. A member that joins a running cluster gets the
    * priority with which it is added. A member that is started with priority 0 logs a warning for as
-   * long as the recorded priority lets it lead.
+   * long as the recorded priority lets it lead. A replica refuses this setting.
    *
    * @param priority rank among candidates, higher first; 0 for a witness, which votes and never
    *     leads; at most 1,000,000
@@ -451,14 +483,16 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Makes the leader hand over to a voter of higher priority, so that the leadership returns to the
-   * preferred member after a failure. The preferred member must first respond without interruption
-   * for the given time, so that the leadership does not keep returning to a member that fails
-   * often. This applies even to a leader that an operator has chosen. Together with {@link
-   * Member#rankedFor}, this setting rebalances the leaders of many groups across all members.
+   * Makes the leader hand over to an eligible voter of higher priority, so that the leadership
+   * returns to the preferred member after a failure. The preferred member must first respond
+   * without interruption for the given time, so that the leadership does not keep returning to a
+   * member that fails often. This applies even to a leader that an operator has chosen. Together
+   * with {@link Member#rankedFor}, this setting rebalances the leaders of many groups across all
+   * members.
    *
-   * @param steady how long the preferred member must respond, for example 30 s; at least the
-   *     maximum election timeout. The default is 0, which disables these hand-overs
+   * @param steady how long the preferred member must respond, for example 30 s. The value must be
+   *     at least 300 ms with the default timing, and otherwise at least the maximum election
+   *     timeout. The default is 0, which disables these hand-overs
    * @return this builder
    */
   public ElectionBuilder yieldAfter(Duration steady) {
@@ -468,8 +502,9 @@ public final class ElectionBuilder {
 
   /**
    * Sets the minimum number of voters that are needed to elect or keep a leader. This setting
-   * protects a cluster whose membership changes: a cluster that has shrunk below the minimum does
-   * not elect a leader.
+   * protects a cluster whose membership changes: the leader refuses a change that would leave fewer
+   * voters, and a cluster that has fewer voters does not elect a leader. A replica refuses any
+   * value other than 1.
    *
    * @param voters 1 to the number of voters; default 1; a majority of the voters is needed in any
    *     case
@@ -486,6 +521,12 @@ public final class ElectionBuilder {
    * fencing tokens than its predecessor. Such terms need 64 bits. Enable this setting on all
    * initial members or on none. The setting has no effect on an existing cluster. Replicas always
    * derive the first term from the clock.
+   *
+   * <p><b>The new tokens are not higher if the earlier cluster was ever {@linkplain
+   * ElectionRecovery recovered},</b> because a recovery raises the term above every term that comes
+   * from the clock. The tokens can also be lower if a wall clock was wrong at either bootstrap. In
+   * both cases, a resource that checks tokens refuses the new leaders until you reset the token
+   * that it has stored.
    *
    * @param enabled whether to derive the first term from the clock; default false
    * @return this builder
@@ -513,7 +554,7 @@ public final class ElectionBuilder {
    * <p>A restarted member has forgotten its vote and its lease commitments, and can vote a second
    * time in the same term. After a restart, a term can therefore have two leaders, and two leaders
    * can be active at once. If all members were down at the same time, terms and fencing tokens
-   * start again from the beginning.
+   * start again from the beginning, unless {@link #firstTermFromClock} is set.
    *
    * @return this builder
    */
@@ -526,11 +567,28 @@ public final class ElectionBuilder {
    * Sets the heartbeat interval and all timeouts together, from a preset or a custom {@code
    * Timing}. The lease duration is set to the minimum election timeout. Values set with {@link
    * #heartbeatInterval}, {@link #electionTimeout}, {@link #rpcTimeout} and {@link #lease} take
-   * precedence, regardless of the order of the calls. After this call the timeouts are fixed,
-   * unless you also call {@link #stretchUpTo(Duration)}.
+   * precedence, regardless of the order of the calls.
    *
-   * @param times the timing, for example {@link ElectionSettings.Timing#SHARED}; by default, the
-   *     lease duration is 1 s and is lengthened after delays
+   * <p>The <em>default timing</em> has a heartbeat interval of 125 ms, an election timeout of 1 to
+   * 1.25 s, and a lease duration and an RPC timeout of 1 s. It lengthens the timeouts after delays.
+   * <b>A call to this method, or to any of the four methods above, replaces the whole default
+   * timing,</b> even if it passes a default value:
+   *
+   * <ul>
+   *   <li>The values that you do not set come from the timing that you pass here, or otherwise from
+   *       {@link ElectionSettings.Timing#LOCAL}.
+   *   <li>Those values are multiplied by a common factor. If you set the election timeout, the
+   *       factor is the ratio by which you changed its minimum. Otherwise it is the largest ratio
+   *       by which you raised a value, or 1 if you raised none. If you set the lease duration and
+   *       changed it by a smaller ratio, the heartbeat interval follows that ratio instead.
+   *   <li>The timeouts are fixed, unless you also call {@link #stretchUpTo(Duration)}.
+   * </ul>
+   *
+   * <p>For example, a heartbeat interval of 125 ms is 2.5 times that of {@code LOCAL}. Setting only
+   * that interval therefore shortens the lease duration from 1 s to 375 ms. {@link #settings()}
+   * returns the resulting values.
+   *
+   * @param times the timing, for example {@link ElectionSettings.Timing#SHARED}
    * @return this builder
    */
   public ElectionBuilder timing(ElectionSettings.Timing times) {
@@ -540,22 +598,26 @@ public final class ElectionBuilder {
 
   /**
    * Sets how far the timeouts may grow, or <em>stretch</em>, when this process observes delays. If
-   * delays such as garbage collection pauses come close to making a lease expire, the members in
-   * this process lengthen the lease, the election timeouts and the RPC timeout in proportion. The
-   * timeouts return to their configured values 30 s after an isolated delay, two minutes after a
-   * delay that caused a failover, and five minutes after a recurring delay. Longer timeouts make a
-   * failover slower, but never affect safety. {@link Election#timing()} returns the timeouts in
-   * effect.
+   * delays such as garbage collection pauses come close to making a lease expire, the member
+   * lengthens the lease, the election timeouts and the RPC timeout in proportion. The timeouts
+   * return to their configured values 30 s after an isolated delay, two minutes after a delay that
+   * caused a failover, and five minutes after a recurring delay. A process with hundreds of
+   * elections may keep longer timeouts even without a delay. Longer timeouts make a failover
+   * slower, but never affect safety. {@link Election#timing()} returns the timeouts in effect.
    *
    * <p>By default, the lease duration and the minimum election timeout start at 1 s and can grow to
-   * 2 s. If the maximum timeout is set below 1 s, both start at the values of {@link
-   * ElectionSettings.Timing#LOCAL}. If you set a preset or any individual timing value, all
-   * timeouts are fixed unless you also call this method. For example, {@code
+   * 2 s. If you set a preset or any individual {@linkplain #timing timing value}, all timeouts are
+   * fixed unless you also call this method. For example, {@code
    * timing(Timing.LOCAL).stretchUpTo(Duration.ofSeconds(2))} gives a failover in about 0.2 s, but a
-   * pause of 0.1 s is then enough to interrupt the leader's work.
+   * pause of 0.1 s can then interrupt the leader's work.
    *
-   * @param ceiling the maximum timeout, that is, the highest value to which the minimum election
-   *     timeout may grow. The value must be at least the configured minimum election timeout; if
+   * <p><b>A value below 1 s also replaces the default timing</b> with {@link
+   * ElectionSettings.Timing#LOCAL}, so unless you set another timing value, the lease duration
+   * starts at 150 ms instead of 1 s.
+   *
+   * @param ceiling the highest value to which the minimum election timeout may grow. This limit is
+   *     called the <em>maximum timeout</em>, and is not the maximum election timeout of {@link
+   *     #electionTimeout}. The value must be at least the configured minimum election timeout; if
    *     the two are equal, the timeouts are fixed
    * @return this builder
    */
@@ -565,7 +627,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Returns the maximum timeout that is currently configured: see {@link #stretchUpTo(Duration)}.
+   * Returns how far the timeouts may grow: see {@link #stretchUpTo(Duration)}.
    *
    * @return the highest value to which the minimum election timeout may grow; the configured
    *     minimum election timeout if the timeouts are fixed
@@ -575,11 +637,12 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the interval between the leader's heartbeats. If you call this method, any timing values
-   * that you do not set are taken from {@link ElectionSettings.Timing#LOCAL} and scaled up in
-   * proportion.
+   * Sets the interval between the leader's heartbeats. <b>This call also changes the timing values
+   * that you do not set,</b> as {@link #timing} describes. For example, passing the default of 125
+   * ms shortens the lease duration from 1 s to 375 ms.
    *
-   * @param interval at most half of the minimum election timeout; default 125 ms
+   * @param interval at most half of the minimum election timeout, and less than half of the
+   *     {@linkplain ElectionSettings.Lease#length() length of the lease}; default 125 ms
    * @return this builder
    */
   public ElectionBuilder heartbeatInterval(Duration interval) {
@@ -589,11 +652,14 @@ public final class ElectionBuilder {
 
   /**
    * Sets how long a follower waits without a heartbeat before it starts an election. Each timeout
-   * is chosen at random between the two bounds. The heartbeat interval, the lease duration and the
-   * RPC timeout scale in proportion unless they are set explicitly.
+   * is chosen at random between the two bounds. The wait can be shorter, for example if the
+   * transport reports that the leader's process has terminated.
    *
-   * @param min the minimum election timeout, during which the leader is considered alive; by
-   *     default 1 s, and lengthened after delays
+   * <p><b>This call also changes the timing values that you do not set,</b> as {@link #timing}
+   * describes. For example, passing the defaults of 1 s and 1.25 s lengthens the heartbeat interval
+   * from 125 ms to 333 ms.
+   *
+   * @param min the minimum election timeout; default 1 s
    * @param max the maximum election timeout, greater than {@code min}; default 1.25 s
    * @return this builder
    */
@@ -605,12 +671,13 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the timeout for requests to other members. If you call this method, any timing values that
-   * you do not set are taken from {@link ElectionSettings.Timing#LOCAL} and scaled up in
-   * proportion.
+   * Sets the usual timeout for requests to other members. Vote requests, and requests to a slow
+   * member, may wait longer.
    *
-   * @param timeout at most the minimum election timeout; by default 1 s, and lengthened after
-   *     delays
+   * <p><b>This call also changes the timing values that you do not set,</b> as {@link #timing}
+   * describes. For example, passing 500 ms shortens the lease duration from 1 s to 500 ms.
+   *
+   * @param timeout at most the minimum election timeout; default 1 s
    * @return this builder
    */
   public ElectionBuilder rpcTimeout(Duration timeout) {
@@ -620,15 +687,17 @@ public final class ElectionBuilder {
 
   /**
    * Sets the lease duration. A voter that acknowledges a heartbeat does not help any other member
-   * become active for this long. To allow for the clock drift {@code d}, the lease that the leader
-   * holds is slightly shorter: {@code promise * (1 - d) / (1 + d)}.
+   * become active for this long, unless the leader releases the lease in a hand-over. The settings
+   * {@link #activation} and {@link #refusedMeansDead} can relax this rule. To allow for clock
+   * drift, the {@linkplain ElectionSettings.Lease#length() lease that the leader holds} is slightly
+   * shorter.
    *
-   * <p>If you call this method, any timing values that you do not set are taken from {@link
-   * ElectionSettings.Timing#LOCAL} and scaled up in proportion. With a lease duration below 150 ms,
-   * the heartbeat interval is scaled down with the lease.
+   * <p><b>This call also changes the timing values that you do not set,</b> as {@link #timing}
+   * describes. For example, passing the default of 1 s lengthens the heartbeat interval from 125 ms
+   * to 333 ms.
    *
-   * @param promise the lease duration; at most the minimum election timeout, and long enough for
-   *     the lease to cover two heartbeats; by default 1 s, and lengthened after delays
+   * @param promise the lease duration; at most the minimum election timeout, and long enough that
+   *     the leader's lease exceeds two heartbeat intervals; default 1 s
    * @return this builder
    */
   public ElectionBuilder lease(Duration promise) {
@@ -664,7 +733,8 @@ public final class ElectionBuilder {
    * Sets whether a refused connection to a member proves that the member's process has terminated.
    * If so, the next leader does not wait for the old lease to expire. {@link
    * ElectionSettings.Lease} lists the conditions for enabling this setting, and the consequences if
-   * they are not met.
+   * they are not met. The setting has no effect over a transport that does not report refused
+   * connections, such as a {@link io.github.election4j.spi.ByteTransport}.
    *
    * <p>Do not enable this setting if any member runs on Windows. The setting has no effect between
    * Windows machines whose firewall drops connection attempts, and without such a firewall a live
@@ -702,8 +772,8 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the transport. The builder then does not search for a transport, and ignores a transport
-   * name that was set earlier.
+   * Sets the transport. The builder then does not search for a transport, and ignores any transport
+   * name.
    *
    * @param provider the provider that opens the transport
    * @return this builder
@@ -714,9 +784,15 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Replaces all settings, including any that were set earlier. Later calls can change individual
-   * settings again. The timeouts are fixed, unless {@link #stretchUpTo(Duration)} is called
-   * afterwards.
+   * Replaces the settings that an {@link ElectionSettings} contains, including values that were set
+   * earlier. Later calls can change individual settings again. This call also resets {@link
+   * #yieldAfter} and {@link #stretchUpTo(Duration)}, so the timeouts are fixed unless you call
+   * {@code stretchUpTo} afterwards. All other settings, such as the members and the state
+   * directory, stay as they are.
+   *
+   * <p><b>The grace period in the record also applies to scheduled jobs.</b> With the value in
+   * {@link ElectionSettings#DEFAULTS}, a hand-over waits 1 s for a scheduled job instead of 15 s.
+   * Call {@link #taskGrace} afterwards to give jobs more time.
    *
    * @param newSettings the settings to use
    * @return this builder
@@ -727,7 +803,12 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Returns the current settings. The settings are not validated until the member starts.
+   * Returns the current values of the settings that an {@link ElectionSettings} contains. The
+   * settings are not validated until the member starts.
+   *
+   * <p>The result has neither the longer default {@linkplain #taskGrace grace period} of scheduled
+   * jobs nor the value of {@link #stretchUpTo()}. Passing the result to {@link
+   * #settings(ElectionSettings)} therefore loses both.
    *
    * @return the settings, with computed values for the timeouts that were not set
    */
@@ -744,13 +825,12 @@ public final class ElectionBuilder {
   /**
    * Sets whether the process warms up the failover code, so that the first real failover is not
    * slowed by class loading. The warm-up begins when the first member with this setting has known a
-   * leader for one second. An in-memory member then repeatedly loses its leader and wins an
+   * leader for a second or two. An in-memory member then repeatedly loses its leader and wins an
    * election among simulated peers. The process also requests the status of a real peer.
    *
-   * <p>The warm-up runs once per process and takes 0.6 to 0.9 s of CPU time, on threads of the
-   * lowest priority. The in-memory member uses none of the application's files, ports, logs,
-   * listeners or tasks. The warm-up stops if the member that started it observes an election, hands
-   * over or is closed.
+   * <p>The warm-up runs once per process and typically takes less than a second of CPU time. The
+   * in-memory member uses none of the application's files, ports, logs, listeners or tasks. The
+   * warm-up stops if the member that started it observes an election, hands over or is closed.
    *
    * @param wanted whether to run the warm-up; default true
    * @return this builder

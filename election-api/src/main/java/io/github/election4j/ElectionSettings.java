@@ -13,19 +13,21 @@ import java.util.List;
 /**
  * A member's settings: its group, timeouts, lease and hand-over. Instances are immutable; start
  * from {@link #DEFAULTS} and derive new settings with the {@code with…} methods. Null arguments are
- * rejected immediately. {@link #faults()} validates everything else and reports all errors
+ * rejected immediately. {@link #faults()} validates everything else and reports the errors
  * together.
  *
- * <p>Give all members of a cluster the same settings. Differing settings can cause delays, but
- * never affect safety as long as each member's {@code maxClockDrift} is correct, because a voter
- * commits to the lease duration that the leader's message requests.
+ * <p>Give all members of a cluster the same settings. Differing timeouts and lease durations can
+ * cause delays, but do not affect safety, because a voter commits to the lease duration that the
+ * leader's message requests. In contrast, a single member can allow two active leaders if it uses
+ * {@link Activation#WHEN_ELECTED}, or if its {@code maxClockDrift} or {@code refusedMeansDead} is
+ * wrong.
  *
  * @param group the name of the cluster; members refuse messages from other groups; 1 to 128 of the
  *     characters {@code A-Z a-z 0-9 . _ : -}, beginning with a letter or a digit
  * @param timing heartbeats and timeouts
  * @param lease the lease that makes leadership exclusive
- * @param minimumQuorum the smallest number of votes that can win or keep leadership, regardless of
- *     the size of the cluster; a configuration must have at least this many voters; at least 1
+ * @param minimumQuorum the smallest number of votes that can win or keep leadership, in addition to
+ *     the need for a majority; a configuration must have at least this many voters; at least 1
  * @param handOver how a member stops leading
  * @since 0.1
  */
@@ -33,10 +35,17 @@ public record ElectionSettings(
     String group, Timing timing, Lease lease, int minimumQuorum, HandOver handOver) {
 
   /**
-   * The default settings, with the fixed timeouts of {@link Timing#LOCAL}. These settings match the
-   * builder's defaults except for the timing: a builder on which no timing is set uses a lease
-   * duration of 1 s, which is {@linkplain ElectionBuilder#stretchUpTo(Duration) lengthened} after
-   * delays.
+   * The default settings, with the fixed timeouts of {@link Timing#LOCAL}. They differ from the
+   * builder's defaults in two ways:
+   *
+   * <ul>
+   *   <li>The lease duration is 150 ms. A builder on which no timing is set uses a lease duration
+   *       of 1 s, which is {@linkplain ElectionBuilder#stretchUpTo(Duration) lengthened} after
+   *       delays.
+   *   <li><b>The grace period of 1 s also applies to scheduled jobs,</b> for which the builder's
+   *       {@linkplain ElectionBuilder#taskGrace default} is 15 s. The close timeout is therefore 2
+   *       s instead of 22.5 s while jobs are scheduled.
+   * </ul>
    */
   public static final ElectionSettings DEFAULTS =
       new ElectionSettings(
@@ -59,12 +68,14 @@ public record ElectionSettings(
    *
    * @param heartbeatInterval the interval between a leader's heartbeats; at most half of {@code
    *     minElectionTimeout}, so that one lost heartbeat does not cause an election
-   * @param minElectionTimeout the shortest time without a heartbeat after which a follower starts
-   *     an election; until then the follower assumes that the leader is alive
+   * @param minElectionTimeout the shortest time without a heartbeat after which a follower normally
+   *     starts an election. A follower can start sooner, for example if the transport reports that
+   *     the leader's process has terminated
    * @param maxElectionTimeout the longest time without a heartbeat after which a follower starts an
    *     election; more than {@code minElectionTimeout}, because each wait is chosen at random
    *     between the two (Raft 5.2)
-   * @param rpcTimeout how long one request may take; at most {@code minElectionTimeout}
+   * @param rpcTimeout the {@linkplain ElectionBuilder#rpcTimeout usual timeout} of a request; at
+   *     most {@code minElectionTimeout}
    * @since 0.1
    */
   public record Timing(
@@ -125,9 +136,9 @@ public record ElectionSettings(
    *
    * <p>By enabling {@code refusedMeansDead}, you assert that a refused connection to a member
    * proves that the member's process has terminated. The next leader then does not wait for the old
-   * lease to expire: the next leader is active a few milliseconds after a {@code kill -9}, and
-   * leadership is still exclusive. The library cannot verify this assertion. Enable the setting
-   * only if all of the following conditions hold for every member:
+   * lease to expire: the next leader is typically active within a tenth of a second after a {@code
+   * kill -9}, and leadership is still exclusive. The library cannot verify this assertion. Enable
+   * the setting only if all of the following conditions hold for every member:
    *
    * <ul>
    *   <li>The address belongs to the member's own host. No proxy, load balancer, port mapping, NAT
@@ -153,8 +164,8 @@ public record ElectionSettings(
    *
    * @param promise the lease duration, for which a voter that acknowledges a heartbeat does not
    *     help any other member become active; 1 ms to 1 hour, at most {@code minElectionTimeout}.
-   *     The lease must be longer than two heartbeat intervals, so that one lost heartbeat does not
-   *     make the lease expire
+   *     The {@linkplain #length() length of the lease} must exceed two heartbeat intervals, so that
+   *     one lost heartbeat does not make the lease expire
    * @param maxClockDrift the largest error of any clock's rate, as a fraction: 0.1 is 10%; at least
    *     0, less than 0.5; with the drift {@code d}, the length of the lease is {@code promise * (1
    *     - d) / (1 + d)}
@@ -198,12 +209,11 @@ public record ElectionSettings(
   /**
    * The settings for hand-overs, closing and admin commands.
    *
-   * @param taskGrace how long a hand-over waits for tasks and jobs; if a task or job takes longer,
-   *     the lease is not released; 0 to 1 hour, at most two thirds of {@code closeTimeout}, so that
-   *     tasks get the whole grace period when the member is closed
-   * @param closeTimeout how long {@link Election#close()} may take in total; 1 ms to 90 minutes. A
-   *     replica whose vote the other members still need may take longer, by up to the duration of
-   *     one failover, which is 7 s by default
+   * @param taskGrace how long a hand-over waits for tasks and jobs, including scheduled jobs; if a
+   *     task or job takes longer, the lease is not released; 0 to 1 hour, at most two thirds of
+   *     {@code closeTimeout}, so that tasks get the whole grace period when the member is closed
+   * @param closeTimeout how long {@link Election#close()} may take; 1 ms to 90 minutes. A replica
+   *     {@linkplain ElectionBuilder#closeTimeout may take longer}
    * @param onShutdown whether a shutdown hook closes the member when the JVM shuts down
    * @param allowAdmin which callers may send admin commands
    * @since 0.1
@@ -225,13 +235,17 @@ public record ElectionSettings(
    * @since 0.1
    */
   public enum AllowAdmin {
-    /** Callers on the same machine may send admin commands. */
+    /**
+     * Callers on the same machine may send admin commands. That includes any caller whose requests
+     * a proxy on this machine forwards. A custom transport decides which callers count as local.
+     */
     LOOPBACK,
     /** No caller may send admin commands. */
     NONE,
     /**
      * Callers with an operator's certificate may send admin commands; a member's certificate is not
-     * sufficient.
+     * sufficient. Over a custom transport, with or without TLS, this applies to the callers that
+     * the transport identifies as operators.
      */
     TLS
   }
@@ -247,7 +261,10 @@ public record ElectionSettings(
   }
 
   /**
-   * Returns a copy of these settings with the given timing.
+   * Returns a copy of these settings with the given timing. Unlike {@link ElectionBuilder#timing},
+   * this method does not change the lease duration, so also call {@link #withLease}. For example,
+   * the lease of {@link #DEFAULTS} is too short for the heartbeat interval of {@link
+   * Timing#SHARED}.
    *
    * @param newTiming heartbeats and timeouts
    * @return the modified copy
@@ -287,7 +304,7 @@ public record ElectionSettings(
   }
 
   /**
-   * Returns all errors in these settings, each with the setting, its value and the rule. Rules that
+   * Returns the errors in these settings, each with the setting, its value and the rule. Rules that
    * also depend on the members are checked by the builder.
    *
    * @return an unmodifiable list, empty if the settings are valid
