@@ -25,17 +25,17 @@
  * io.github.election4j.ElectionBuilder#start()}. It also searches its own module layer or, on the
  * class path, its own class loader. No library module has a {@code requires} clause for a provider
  * module. Therefore list the provider modules in {@code --add-modules} when you link an image with
- * {@code jlink}, and whenever the program's own module descriptor does not require them.
+ * {@code jlink}, unless the program's own module descriptor requires them.
  *
  * <ul>
  *   <li>An engine: {@code io.github.election4j.core} (artifact {@code election-core}). Exactly one
- *       must be found.
+ *       must be found, unless the program passes an engine to the builder.
  *   <li>A transport: {@code io.github.election4j.transport.socket} or another transport module. The
  *       builder uses, in order of preference, the instance that the program supplied, the transport
- *       with the configured name, or the only transport found. {@code inmemory} is considered only
- *       if there is no other transport. If the builder cannot choose, the error message lists the
- *       transports that were found and their locations. A broken provider does not prevent the
- *       other providers from being found.
+ *       with the configured name, or the only transport found. Unless it is named, {@code inmemory}
+ *       is chosen only if there is no other transport, and a warning is logged. If the builder
+ *       cannot choose, the error message lists the transports that were found and their locations.
+ *       A broken provider does not prevent the other providers from being found.
  *   <li>Monitoring plug-ins: any number, or none. Each plug-in monitors every member. The modules
  *       {@code io.github.election4j.jfr} and {@code io.github.election4j.jmx} each provide a
  *       plug-in.
@@ -44,16 +44,20 @@
  *
  * <h2>Logging</h2>
  *
- * <p>Each module logs to a {@link java.lang.System.Logger} that is named after the module. Leader
- * changes are logged at INFO, problems that need an operator at WARNING, and everything else at
- * DEBUG.
+ * <p>This module, the engine and the transports log to {@link java.lang.System.Logger}s that are
+ * named after the modules, such as {@code io.github.election4j.core}. All of the names begin with
+ * {@code io.github.election4j}. Failed tasks and jobs are logged at ERROR, and other problems that
+ * need an operator at WARNING. INFO has the normal course of events, such as the start, leader
+ * changes and admin commands. Details are logged at DEBUG.
  *
  * <p>The library reads no environment variables, and no system properties other than those that
- * configure the JDK's address cache. The only exception is {@code io.github.election4j.kubernetes},
- * which reads the variables and properties that locate the API server.
+ * configure the JDK's address cache. The exceptions are {@code io.github.election4j.kubernetes},
+ * which reads the variables and properties that locate the API server and the pod's credentials,
+ * and the Spring starter, which reads Spring's properties.
  *
  * @uses io.github.election4j.spi.ElectionObserverProvider monitors each member; any number
- * @uses io.github.election4j.spi.PodSource lists the pods of replicas on Kubernetes; at most one
+ * @uses io.github.election4j.spi.PodSource lists the pods of replicas on Kubernetes; the first one
+ *     found is used
  * @uses io.github.election4j.spi.TransportProvider carries the messages; chosen as described above
  */
 @SuppressWarnings("module") // The targets of the qualified exports are built after this module.

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Thrown if the configuration is invalid; nothing was started or changed. The exception lists all
- * errors, each with the setting, its value and the violated rule. The message has one line for each
- * error.
+ * Thrown if the configuration is invalid; nothing was started or changed. The exception lists the
+ * errors that were found, each with the setting, its value and the violated rule. The message has
+ * one line for each error.
  *
  * @since 0.1
  */
@@ -61,10 +61,13 @@ public final class ConfigurationException extends ElectionException {
    * settings under other names, such as command-line options, can substitute those names with
    * {@link #toText}.
    *
-   * @param setting the setting's name in the builder; not null
-   * @param value the setting's value, as a string; not null
-   * @param rule what was expected and what to do, with the names of other settings in braces; not
+   * @param setting the name of the setting, or of a part such as {@code member id}. The name is
+   *     that of the builder, or the property key if the settings were read from properties; not
    *     null
+   * @param value the setting's value as the message shows it, or a description such as {@code
+   *     missing}; not null
+   * @param rule what was expected and what to do, with the names of other settings in braces,
+   *     unless the settings were read from properties; not null
    * @since 0.1
    */
   public record Fault(String setting, String value, String rule) {
@@ -96,7 +99,7 @@ public final class ConfigurationException extends ElectionException {
           .replaceAll(other -> Matcher.quoteReplacement(nameOf.apply(other.group(1))));
     }
 
-    /** Describes the error in one sentence, using the builder's setting names. */
+    /** Describes the error in one sentence, without substituting any names. */
     @Override
     public String toString() {
       return toText(UnaryOperator.identity());

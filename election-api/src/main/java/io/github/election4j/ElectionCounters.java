@@ -15,10 +15,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A member's counters since it started, as part of {@link ElectionStatus}. A counter never
- * decreases, and is reset to 0 when the member restarts. Counters that are broken down by kind are
- * maps, which have no entry for a kind that has not occurred. Each number is exact, but related
- * counters may be read at slightly different moments. Immutable; no component is null.
+ * A member's counters since it started, as part of {@link ElectionStatus}. The counters start again
+ * at 0 when the member restarts. Three values can also decrease while the member runs, so export
+ * them as gauges: {@link Absence#now()}, {@link Writes#mean()} and {@link Events#waiting()}.
+ * Counters that are broken down by kind are maps, which have no entry for a kind that has not
+ * occurred. Related counters may be read at slightly different moments. Immutable; no component is
+ * null.
  *
  * <p>No components will be added to these records. Further counters are in {@link NamedCounters}.
  *
@@ -27,7 +29,7 @@ import java.util.Map;
  *     known leader
  * @param heartbeats heartbeats that this member sent as the leader
  * @param messages refused messages, and the transport's counters
- * @param writes writes to the vote store, each with an fsync
+ * @param writes writes to the vote store
  * @param events events that are queued for listeners
  * @since 0.1
  */
@@ -99,13 +101,13 @@ public record ElectionCounters(
     /** Another member won the election, or started a higher term. */
     OVERTAKEN,
     /**
-     * The election was over before the candidate's own vote was on disk: this member's disk is
-     * slower than the other members' disks.
+     * The election was over before the candidate's own vote was on disk, typically because this
+     * member's disk is slower than the other members' disks.
      */
     BEFORE_OWN_VOTE,
     /**
-     * The candidate abandoned the election because it was reset, suspended or closed, because it
-     * failed, or because its configuration changed.
+     * The candidate abandoned the election, for example because it was reset, suspended or closed,
+     * because it failed, or because its configuration changed.
      */
     INTERRUPTED
   }
@@ -167,8 +169,9 @@ public record ElectionCounters(
    */
   public enum Loss {
     /**
-     * The leader handed over: after {@link Election#resign}, {@link Election#transferTo} or {@link
-     * Election#close}, or because it was removed from the cluster.
+     * The leader gave up the leadership, whether or not a successor took over. Typical causes are
+     * {@link Election#resign}, {@link Election#transferTo}, {@link Election#close}, becoming
+     * ineligible, and removal from the cluster.
      */
     HANDED_OVER,
     /** The lease expired, because no quorum responded in time to renew it. */
@@ -177,18 +180,25 @@ public record ElectionCounters(
     OVERTAKEN,
     /** {@link Election#reset} was called. */
     RESET,
-    /** The machine was suspended: its wall clock jumped relative to its monotonic clock. */
+    /**
+     * The machine was suspended, or its clock was set: its wall clock jumped forward relative to
+     * its monotonic clock.
+     */
     SUSPENDED,
-    /** The member was closed and could not hand over. */
+    /**
+     * The member was closed before it could begin a hand-over. An ordinary close counts as {@link
+     * #HANDED_OVER}, even if there is no successor.
+     */
     CLOSED,
     /** The member has {@linkplain Role#FAILED failed}. */
     FAILED
   }
 
   /**
-   * The time during which {@link Election#leader()} was empty, over the member's lifetime. A
-   * failover takes up to one election timeout longer than this time, because a dead leader is still
-   * reported as the leader until the timeout has passed.
+   * The time during which {@link Election#leader()} was empty while the member was running. A
+   * failover interrupts the leader's work for longer than this time, because a dead leader can be
+   * reported as the leader until an election timeout has passed, and the new leader is reported
+   * before it is active.
    *
    * @param now the length of the current period without a known leader; zero if a leader is known
    * @param longest the longest period without a known leader, including the current period
@@ -206,8 +216,8 @@ public record ElectionCounters(
   }
 
   /**
-   * Counts the heartbeats that this member sent as the leader, one to each other member per
-   * heartbeat interval. Each heartbeat has been answered, has failed, or is still in flight.
+   * Counts the heartbeats that this member sent as the leader, normally one to each other member
+   * per heartbeat interval. Each heartbeat has been answered, has failed, or is still in flight.
    *
    * @param sent the number of heartbeats sent
    * @param answered the number of heartbeats that were answered, whether accepted or refused
@@ -223,14 +233,16 @@ public record ElectionCounters(
    * counters.
    *
    * @param refusedRequests requests that were refused because a correct member would not send them.
-   *     They may come from a duplicated process, a member with a wiped disk, or an attacker
+   *     They may come from a duplicated process, a member with a wiped disk, or an attacker. A few
+   *     are normal after a restart or a membership change
    * @param refusedReplies replies that were refused because a correct member would not send them,
    *     with the reason {@link Refusal#OTHER_SPEAKER}, {@link Refusal#OTHER_FOUNDERS}, {@link
    *     Refusal#OTHER_DISK}, {@link Refusal#EARLIER_START} or {@link Refusal#IMPLAUSIBLE}
    * @param evidence the indications, reported by the transport, that a peer's process has
    *     terminated
    * @param transport the transport's counters, keyed by their documented names, in display order:
-   *     for example accepted connections, and refused connections by reason
+   *     for example accepted connections, and refused connections by reason. These counters can
+   *     include the traffic of other elections that share the transport
    * @since 0.1
    */
   public record Messages(
@@ -283,8 +295,9 @@ public record ElectionCounters(
   }
 
   /**
-   * The number and duration of durable writes to the vote store. An election needs one write on
-   * each voter.
+   * The number and duration of writes to the vote store. A voter completes a write before it grants
+   * a vote, so slow writes delay elections. With a state directory, each write includes an fsync. A
+   * member that keeps its vote in memory also counts its writes.
    *
    * @param count the number of finished writes
    * @param mean the average duration of a write; zero if there were no writes

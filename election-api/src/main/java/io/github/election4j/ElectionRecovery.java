@@ -18,19 +18,29 @@ import java.util.Set;
 
 /**
  * Replaces the members of a cluster that has permanently lost its majority. <strong>Recovery can
- * split the cluster</strong>: if a majority of the old members is still alive, both parts elect a
- * leader. Only an operator can know that the lost members will never return.
+ * split the cluster</strong>: if a majority of the old members is still alive, both parts can elect
+ * a leader. Only an operator can know that the lost members will never return.
  *
  * <p>Recovery operates on the state directory of a member that is not running. Recover one
  * surviving member with the new list of members, start that member, and let the new members join
  * its cluster ({@link ElectionBuilder#joining}). If you recover several surviving members, give all
  * of them the same list.
  *
- * <p>Recovery raises the term, so every fencing token of the recovered cluster is higher than all
- * tokens of the lost cluster. When the recovered cluster starts, no member becomes active until the
- * lost cluster's longest lease has expired. Regardless of {@code longestLease}, that lease is
- * assumed to last at least 2 s, which is the default {@linkplain
- * ElectionBuilder#stretchUpTo(Duration) maximum timeout}.
+ * <p>The priorities in the list replace the recorded priorities, and {@link
+ * ElectionBuilder#priority} has no effect afterwards. To keep a witness, list it with {@link
+ * Member#withPriority withPriority(0)}. {@link #replaceMembersOfGroups} has further rules for
+ * several groups.
+ *
+ * <p>Recovery raises the term to the next {@linkplain #LAST_ERA era}, so every fencing token of the
+ * recovered cluster is higher than all tokens of the lost cluster. If the surviving member has
+ * missed an earlier recovery, choose a later era with {@link #replaceMembersInEra}. A cluster that
+ * is later created again from nothing has lower tokens than the recovered cluster, even with {@link
+ * ElectionBuilder#firstTermFromClock}.
+ *
+ * <p>When the recovered cluster starts with the default {@link Activation}, its leader does not
+ * become active until the lost cluster's longest lease has expired. Regardless of {@code
+ * longestLease}, that lease is assumed to last at least 2 s, because the default lease can
+ * {@linkplain ElectionBuilder#stretchUpTo(Duration) grow} to that length.
  *
  * @since 0.1
  */
@@ -45,19 +55,21 @@ public final class ElectionRecovery {
   private ElectionRecovery() {}
 
   /**
-   * Replaces the members in a state directory. Blocks for disk I/O.
+   * Replaces the members in a state directory that holds one group. For a directory with several
+   * groups, use {@link #replaceMembersOfGroups}. Blocks for disk I/O.
    *
    * @param stateDirectory the state directory of a member that is not running; not null
    * @param members the new members; the list must include the member that owns the directory; not
    *     null
    * @param longestLease the longest {@code lease} or {@code stretchUpTo} setting of any member of
-   *     the lost cluster; zero or positive; not null. Recovery always takes the longest lease that
-   *     this member has seen into account as well
+   *     the lost cluster; 0 to 1 hour; not null. If the directory records a longer lease, that
+   *     lease applies
    * @return the recovered state
-   * @throws ConfigurationException if the members violate a rule; the exception lists all errors,
-   *     and nothing was changed
-   * @throws ElectionException if the directory is in use, does not contain a vote record, or cannot
-   *     be read or written; the message says what to do
+   * @throws ConfigurationException if the members violate the {@link MembershipRules}, or another
+   *     argument is out of range; the exception lists all errors, and nothing was changed
+   * @throws ElectionException if the directory is in use, does not contain a vote record, holds
+   *     several groups, belongs to a member that is not in the list, or cannot be read or written;
+   *     the message says what to do
    */
   public static io.github.election4j.Recovered replaceMembers(
       Path stateDirectory, List<Member> members, Duration longestLease) {
@@ -74,16 +86,17 @@ public final class ElectionRecovery {
    * @param members the new members; the list must include the member that owns the directory; not
    *     null
    * @param longestLease the longest {@code lease} or {@code stretchUpTo} setting of any member of
-   *     the lost cluster; zero or positive; not null
+   *     the lost cluster; 0 to 1 hour; not null
    * @param era the era of the recovered cluster, 1 to {@link #LAST_ERA}. An era is a range of 2^40
    *     terms; a cluster starts in era 0, and each recovery starts the next era. Choose an era in
    *     which the lost cluster never had a leader; otherwise an old fencing token may be higher
    *     than the new tokens. Use the same era on all surviving members
    * @return the recovered state
-   * @throws ConfigurationException if the members or the era violate a rule; the exception lists
-   *     all errors, and nothing was changed
-   * @throws ElectionException if the directory is in use, does not contain a vote record, or cannot
-   *     be read or written; the message says what to do
+   * @throws ConfigurationException if the members violate the {@link MembershipRules}, or another
+   *     argument is out of range; the exception lists all errors, and nothing was changed
+   * @throws ElectionException if the directory is in use, does not contain a vote record, holds
+   *     several groups, belongs to a member that is not in the list, or cannot be read or written;
+   *     the message says what to do
    */
   public static io.github.election4j.Recovered replaceMembersInEra(
       Path stateDirectory, List<Member> members, Duration longestLease, int era) {
@@ -92,7 +105,7 @@ public final class ElectionRecovery {
 
   /**
    * Replaces the members of several groups that share a state directory. All groups get the same
-   * members. If there are several groups and no member has a priority above 1, the members are
+   * members. If several groups are recovered and no member has a priority above 1, the members are
    * {@linkplain Member#rankedFor ranked} for each group, so that the leaders remain spread across
    * the members. Existing witnesses then remain witnesses, unless an era is given or no other
    * member could lead. Blocks for disk I/O.
@@ -104,10 +117,10 @@ public final class ElectionRecovery {
    * @param longestLease as in {@link #replaceMembers(Path, List, Duration)}
    * @param era as in {@link #replaceMembersInEra}; empty to start the next era of each group
    * @return the recovered state of each group, ordered by group
-   * @throws ConfigurationException if the members or the era violate a rule; the exception lists
-   *     all errors, and nothing was changed
-   * @throws ElectionException if the directory has no record of a group, is in use, or cannot be
-   *     read or written; the message says what to do
+   * @throws ConfigurationException if the members violate the {@link MembershipRules}, or another
+   *     argument is out of range; the exception lists all errors, and nothing was changed
+   * @throws ElectionException if the directory has no record of a group, is in use, belongs to a
+   *     member that is not in the list, or cannot be read or written; the message says what to do
    */
   public static List<io.github.election4j.Recovered> replaceMembersOfGroups(
       Path stateDirectory,

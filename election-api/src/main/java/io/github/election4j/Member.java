@@ -88,13 +88,13 @@ public record Member(String id, String address, int priority, boolean voter) {
 
   /**
    * Assigns priorities to the members of one group, so that the leaders of many groups are spread
-   * over the members. The result depends only on the group name and the member ids, so every member
+   * over the members. The order depends only on the group name and the member ids, so every member
    * computes the same priorities. The members are ordered by a hash. With hundreds of groups, each
    * member leads about the same number of groups, and the groups of a failed member are spread over
    * all other members. With few groups the distribution is uneven, for example, three members may
    * lead 6, 5 and 1 of twelve groups; use {@link #rankedEvenly} for an even distribution. Also set
-   * {@link ElectionBuilder#yieldAfter}, or else a member that starts after the others does not lead
-   * any group.
+   * {@link ElectionBuilder#yieldAfter}, or else a member that starts after the others does not take
+   * over groups that already have a leader.
    *
    * <pre>{@code
    * for (String shard : shards) {
@@ -109,7 +109,8 @@ public record Member(String id, String address, int priority, boolean voter) {
    *
    * @param group the name of the group
    * @param members all members of the group, in any order; a witness keeps its priority of 0
-   * @return the same members with new priorities, with the preferred leader first; unmodifiable
+   * @return the same members with new priorities, in the order of the hash; unmodifiable. The
+   *     preferred leader is the first member that is neither a witness nor an observer
    */
   public static List<Member> rankedFor(String group, Collection<Member> members) {
     requireNonNull(group, "group");
@@ -127,8 +128,8 @@ public record Member(String id, String address, int priority, boolean voter) {
   }
 
   /**
-   * Assigns priorities to the members for a known list of groups, so that each member is the
-   * preferred leader of the same number of groups, with a difference of at most one. The
+   * Assigns priorities to the members for a known list of groups, so that each member that can lead
+   * is the preferred leader of the same number of groups, with a difference of at most one. The
    * second-highest priorities are balanced in the same way, both overall and among the groups that
    * have the same preferred leader, so the groups of a failed member are split evenly among the
    * other members.

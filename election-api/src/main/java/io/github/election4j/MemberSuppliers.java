@@ -19,9 +19,10 @@ import java.util.stream.Stream;
  * Suppliers that find the members in DNS, for {@link Election#syncMembers} and {@link
  * ElectionBuilder#expectMembers}.
  *
- * <p>These suppliers give every member the default priority, so {@code syncMembers} would let a
- * witness lead. If the cluster has a witness, wrap the supplier, and return that member with {@link
- * Member#withPriority withPriority(0)}.
+ * <p>These suppliers return every member as a voter with the default priority, so {@code
+ * syncMembers} can let a witness lead, and gives an observer a vote. If the cluster has such a
+ * member, wrap the supplier, and return that member with {@link Member#withPriority
+ * withPriority(0)} or {@link Member#asObserver asObserver()}.
  *
  * @since 0.1
  */
@@ -47,9 +48,10 @@ public final class MemberSuppliers {
 
   /**
    * Returns a supplier with one member for each address of a host name, such as the name of a
-   * headless service. A member's id is its IP address as a string, so start each process with its
-   * own address as its id. A process that restarts with a different address is a new member and
-   * needs a new state directory.
+   * headless service. A member's id is its IP address in the notation of {@link
+   * InetAddress#getHostAddress()}, without an IPv6 zone, so start each process with its own address
+   * as its id. A process that restarts with a different address is a new member and needs a new
+   * state directory.
    *
    * <p>Each call to the supplier resolves the name again, subject to the JVM's address cache
    * (security property {@code networkaddress.cache.ttl}), and blocks during the lookup. If the name
@@ -58,7 +60,7 @@ public final class MemberSuppliers {
    *
    * @param host the DNS name; not null
    * @param port the port that all members use, 1 to 65535
-   * @return a supplier of voters with the default priority, sorted by address
+   * @return a supplier of voters with the default priority, sorted by id
    * @throws IllegalArgumentException if the name is blank or the port is out of range
    */
   public static Supplier<List<Member>> dns(String host, int port) {
@@ -71,9 +73,10 @@ public final class MemberSuppliers {
   /**
    * Returns a supplier with one member for each host behind a DNS name, such as the pods of a
    * StatefulSet behind its headless service. A member's id is the first label of its reverse DNS
-   * name, and its address is the id followed by the given name. For example, with the name {@code
-   * web}, the host {@code web-0.web.default.svc.cluster.local} becomes the member {@code web-0} at
-   * {@code web-0.web}. A member therefore keeps its id when its IP address changes.
+   * name, and its address is the id followed by the given name and port. For example, with the name
+   * {@code web} and the port 7400, the host {@code web-0.web.default.svc.cluster.local} becomes the
+   * member {@code web-0} at {@code web-0.web:7400}. A member therefore keeps its id when its IP
+   * address changes.
    *
    * <p>A pod that is also behind a second service has several reverse DNS names, and the JDK
    * returns only one of them. If the returned name belongs to the other service, the supplier tries

@@ -21,8 +21,22 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Validates lists of members. The same rules apply to the initial members, to membership changes at
- * run time, and to recovery. The checks depend only on the members, and never block.
+ * Validates lists of members. A list is valid if it meets all of these rules:
+ *
+ * <ul>
+ *   <li>Each id has 1 to 128 of the characters {@code A-Z a-z 0-9 . _ : -}, and begins with a
+ *       letter or a digit.
+ *   <li>Each address has 1 to 512 bytes in UTF-8, is not blank, and contains no control characters.
+ *   <li>Each priority is 0 to 1,000,000.
+ *   <li>No two members have the same id or the same address.
+ *   <li>There are at most 255 members.
+ *   <li>At least one voter has a priority above 0.
+ *   <li>There are at least as many voters as the minimum quorum.
+ * </ul>
+ *
+ * <p>These rules apply to the initial members, to membership changes at run time, and to recovery,
+ * which assumes a minimum quorum of 1. A transport can add rules, such as a format for addresses.
+ * The checks of the rules above never block.
  *
  * <p>No argument may be null; a null argument causes a {@link NullPointerException} with the name
  * of the parameter.

@@ -18,7 +18,8 @@ import java.util.Map;
 /**
  * A snapshot of all counters of a member, as name-value pairs for a metrics system. The snapshot
  * contains the counters from {@link ElectionCounters} and {@link TaskStatus}, and further counters
- * that are available only through this class. Later versions may add names, but will not change
+ * that are not in those records. Some values, such as {@code events-waiting} and {@code
+ * task-failing}, are gauges that can decrease. Later versions may add names, but will not change
  * existing names. Immutable.
  *
  * {@snippet :
@@ -128,7 +129,7 @@ public final class NamedCounters {
    * is negative, or if its name is invalid or already in use.
    *
    * @return an unmodifiable map in display order; a value whose name ends in {@code -micros} is a
-   *     duration in microseconds
+   *     duration in microseconds, and one whose name ends in {@code -millis} is in milliseconds
    */
   public Map<String, Long> byName() {
     Map<String, Long> byName = new LinkedHashMap<>();
@@ -146,9 +147,12 @@ public final class NamedCounters {
 
   /**
    * Returns the counters as JMX exposes them, under their paths in {@link ElectionCounters}, such
-   * as {@code heartbeats.sent} and {@code elections.lost.TIMED_OUT}.
+   * as {@code heartbeats.sent} and {@code elections.lost.TIMED_OUT}. The counters of tasks have
+   * paths such as {@code tasks.failures}, and the further counters have the same keys as in {@link
+   * #byName()}.
    *
-   * @return an unmodifiable map of counts, and of times in seconds
+   * @return an unmodifiable map of counts and times. Times are in seconds, unless the key names
+   *     another unit, as {@code shutdown-millis} does
    */
   public Map<String, Double> byPath() {
     Map<String, Double> byPath = new LinkedHashMap<>();

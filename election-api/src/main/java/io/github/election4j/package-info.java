@@ -53,7 +53,8 @@
  *   <dd>A voter takes part in elections. A witness is a voter that never leads. An observer is a
  *       member without a vote.
  *   <dt>Quorum
- *   <dd>More than half of the voters. A leader needs a quorum to be elected and to keep leading.
+ *   <dd>More than half of the voters, and at least the {@linkplain ElectionBuilder#minimumQuorum
+ *       minimum quorum}. A leader needs a quorum to be elected and to keep leading.
  *   <dt>Term
  *   <dd>A number that increases with each election. The term serves as a fencing token: a database
  *       or other resource can reject requests with an older term.
@@ -70,35 +71,40 @@
  *
  * <h2>Conventions</h2>
  *
- * <p>No argument or result is null. A null argument immediately causes a {@link
- * java.lang.NullPointerException} with the name of the parameter. Records are immutable, and all
- * types except the builder are thread-safe.
+ * <p>Unless a method says otherwise, no argument or result is null. A null argument causes a {@link
+ * java.lang.NullPointerException}, whose message is usually the name of the parameter. Records are
+ * immutable, and all types except the builder are thread-safe.
  *
  * <h2>Syntax of properties</h2>
  *
  * <p>These rules apply to the keys and values that {@link Election#builderFrom(java.util.Map,
  * String)} reads.
  *
- * <p><b>Spelling.</b> Case, hyphens, dots and underscores are ignored in keys and in the prefix,
- * and the name of a builder method is also accepted as a key. It is an error if two spellings of
- * the same key have different values. Words such as {@code WIDE} are case-insensitive, and boolean
- * settings are {@code true} or {@code false}. The environment variables that Kubernetes sets for a
- * service, such as {@code ELECTION_PORT}, are skipped.
+ * <p><b>Spelling.</b> Case, hyphens, dots and underscores are ignored in keys and in the prefix.
+ * The name of the corresponding builder method is accepted in place of a key, such as {@code
+ * heartbeatInterval} for {@code heartbeat}. The methods {@code volatileVotes}, {@code voteStore},
+ * {@code listener}, {@code engine} and {@code settings} have no key. It is an error if two
+ * spellings of the same key have different values. Words such as {@code WIDE} are case-insensitive,
+ * and boolean settings are {@code true} or {@code false}. The environment variables that Kubernetes
+ * sets for a service, such as {@code ELECTION_PORT}, are skipped.
  *
  * <p><b>Lists.</b> Write {@code member}, {@code replicas} and {@code tls-pin} as one value, as a
  * YAML list, or with the indexed keys {@code member[0]}, {@code member[1]} and so on. Within a
- * single value, commas, spaces or line breaks separate the entries, and a list with several entries
- * may end with a comma. Quotes or square brackets may enclose the list, and quotes may enclose each
- * entry. Semicolons, empty entries and unpaired quotes are refused.
+ * single value, commas separate the entries, and a list with several entries may end with a comma.
+ * Spaces or line breaks also separate entries that end with a port, and fingerprints. Quotes or
+ * square brackets may enclose the list, and quotes may enclose each entry. A semicolon after a
+ * port, an empty entry and an unpaired quote are refused.
  *
- * <p>A list that looks truncated is also refused, because a member whose list contains only that
- * member would form a cluster of its own. A list looks truncated if a comma follows its only entry,
- * if its indexes have a gap, or if it is given both as one value and by indexed keys, with
- * different entries. {@link java.util.Properties} keeps only the last value of a repeated key, and
- * the library cannot detect the lost values. Therefore do not repeat the key for each member. To
- * continue a list on the next line, end the line with a backslash.
+ * <p>A list of initial members or of replicas is also refused if it looks truncated, because a
+ * member whose list contains only that member would form a cluster of its own. A list looks
+ * truncated if a comma follows its only entry, if its indexes have a gap, or if it is given both as
+ * one value and by indexed keys, with different entries. {@link java.util.Properties} keeps only
+ * the last value of a repeated key, and the library cannot detect the lost values. Therefore do not
+ * repeat the key for each member. To continue a list on the next line, end the line with a
+ * backslash.
  *
- * <p><b>Comments and paths.</b> A comment after a value is refused. A path that contains a
- * semicolon or a placeholder such as {@code %i} is also refused, unless that path already exists.
+ * <p><b>Comments and paths.</b> A comment that follows a value after a space is refused. A path is
+ * also refused if it contains a semicolon, or looks as if it had an unexpanded placeholder, as
+ * {@code /var/lib/%i} does. These checks do not apply to a path that already exists.
  */
 package io.github.election4j;
