@@ -113,6 +113,8 @@ sealed class ReplaceableTransport implements NonBlockingTransport {
   public Map<String, Long> counters() {
     Current now = current;
     Map<String, Long> sums = new LinkedHashMap<>(now.earlier());
+    // A point in time, such as a certificate's expiry, is no count: its sum would defeat an alert.
+    sums.keySet().removeIf(name -> name.endsWith("-epoch-seconds"));
     now.transport().counters().forEach((name, count) -> sums.merge(name, count, Long::sum));
     return sums;
   }
