@@ -8,7 +8,7 @@ data:
     member = report-0=report-0.report:7400, report-1=report-1.report:7400, report-2=report-2.report:7400
     bind = 0.0.0.0:7400
     state = /var/lib/report/election
-    # Keeps fencing tokens rising if the cluster is ever created again.
+    # Keeps fencing tokens rising if the cluster is created again, unless it was once recovered.
     first-term-from-clock = true
     restart = true
 ---

@@ -67,7 +67,7 @@ spec:
             - {name: ELECTION_REPLICAS, value: " "}
             - {name: ELECTION_BIND, value: "0.0.0.0:7400"}
             - {name: ELECTION_STATE, value: /var/lib/report/election}
-            # Keeps fencing tokens rising if the cluster is ever created again.
+            # Keeps fencing tokens rising if the cluster is created again, unless it was once recovered.
             - {name: ELECTION_FIRST_TERM_FROM_CLOCK, value: "true"}
             # Restarts a member that has failed, for example because its disk was full.
             - {name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_LIVENESS_INCLUDE, value: "livenessState,election"}

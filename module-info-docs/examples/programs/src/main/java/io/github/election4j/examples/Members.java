@@ -18,7 +18,7 @@ final class Members {
 
   /** A builder for the member. The caller adds the state directory. */
   static ElectionBuilder member(String... words) {
-    // The terms, which are the fencing tokens, keep rising if the cluster is ever created again.
+    // Keeps fencing tokens rising if the cluster is created again, unless it was once recovered.
     ElectionBuilder member = Election.builder(words[0]).firstTermFromClock(true);
     for (int i = 1; i < words.length; i++) {
       String[] idAndAddress = words[i].split("=", 2);
