@@ -5,6 +5,7 @@
 
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +66,7 @@ final class Image {
   private static final String NO_JMODS =
       "Missing: the jmods of the JDK in %1$s, which is the likely reason why jlink failed. Install"
           + " java-%2$s-openjdk-jmods on Fedora, RHEL or openSUSE, or"
-          + " java-%2$s-amazon-corretto-jmods on Amazon Linux.%n";
+          + " java-%2$s-amazon-corretto-jmods on Amazon Linux. jlink reported: %3$s%n";
 
   /** The launcher removes these variables, so trial starts must run without them too. */
   private static final List<String> OPTION_VARIABLES =
@@ -331,10 +332,12 @@ final class Image {
       modules.add("jdk.crypto.ec");
     }
     ToolProvider jlink = ToolProvider.findFirst("jlink").orElseThrow();
+    StringWriter output = new StringWriter();
+    PrintWriter printer = new PrintWriter(output);
     int exit =
         jlink.run(
-            System.out,
-            System.err,
+            printer,
+            printer,
             "--module-path",
             String.join(File.pathSeparator, jars),
             "--add-modules",
@@ -350,11 +353,19 @@ final class Image {
             "zip-9",
             "--output",
             image.toString());
+    System.out.print(output);
     if (exit != 0) {
       // Check this only after a failure, because some JDKs can link without jmods (JEP 493).
       String jdk = System.getProperty("java.home");
       if (!Files.exists(Path.of(jdk, "jmods", "java.base.jmod"))) {
-        System.err.printf(NO_JMODS, jdk, Runtime.version().feature());
+        String error =
+            output
+                .toString()
+                .lines()
+                .filter(line -> line.startsWith("Error"))
+                .findFirst()
+                .orElse("status " + exit);
+        System.err.printf(NO_JMODS, jdk, Runtime.version().feature(), error);
       }
       throw new IllegalStateException("jlink failed with status " + exit);
     }

@@ -46,7 +46,9 @@ class ImageBuildProcessTest {
   }
 
   @Test
-  @DisplayName("If jlink fails in a JDK without jmods, ./election ends with the package to install")
+  @DisplayName(
+      "If jlink fails in a JDK without jmods, ./election ends with the package to install and"
+          + " jlink's error")
   void withoutJmods() throws Exception {
     // A JDK that can link without jmods refuses to do so if one of its files has been changed.
     shell(
@@ -61,6 +63,7 @@ class ImageBuildProcessTest {
     String last = lastLineAfterMavenPrints(Files.readString(folder.resolve("link.log")));
 
     assertTrue(last.contains("java-" + Runtime.version().feature() + "-openjdk-jmods"), last);
+    assertTrue(last.contains("jlink reported: Error"), last);
   }
 
   @Test
