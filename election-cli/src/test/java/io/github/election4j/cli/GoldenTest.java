@@ -20,6 +20,7 @@ import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -227,7 +228,9 @@ class GoldenTest {
       String text =
           stream
               .toString(StandardCharsets.UTF_8)
-              .replaceAll("(?m)^election (\\(version unknown\\)|[0-9]\\S*)$", "election VERSION");
+              .replaceAll("(?m)^election (\\(version unknown\\)|[0-9]\\S*)$", "election VERSION")
+              // On Windows, the command prints the path /s with the current drive.
+              .replace(Path.of("/s").toAbsolutePath().toString(), "/s");
       transcript.append(
           varies
               ? text.replaceAll("127.0.0.1:[0-9]+", "ADDRESS")
