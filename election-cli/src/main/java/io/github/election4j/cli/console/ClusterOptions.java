@@ -55,7 +55,7 @@ public final class ClusterOptions {
   }
 
   public static Options addReplicasTo(Options options, String help) {
-    String forms = "; a DNS name, or a comma-separated list of HOST:PORT";
+    String forms = "; a DNS name, a comma-separated list of HOST:PORT, or kubernetes:SELECTOR:PORT";
     return options.add(Option.of(setting("replicas"), help + forms));
   }
 

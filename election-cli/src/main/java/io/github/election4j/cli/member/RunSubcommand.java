@@ -47,7 +47,7 @@ public final class RunSubcommand extends Subcommand {
         () ->
             RunOptions.all()
                 .add("config FILE | read further options from this properties file")
-                .add("check | check the options, print the settings or all errors, and exit"));
+                .add("check | check the options, print the settings or the errors, and exit"));
   }
 
   @Override

@@ -48,17 +48,17 @@ public final class HealthSubcommand extends Subcommand {
                         .add(
                             """
                             replica-address HOST:PORT | the replica to ask; environment: \
-                            ELECTION_REPLICA_ADDRESS; default: as for election run | \
+                            ELECTION_REPLICA_ADDRESS; default: this machine's address | \
                             ELECTION_REPLICA_ADDRESS
                             id ID | the member to ask, if several are given; environment: ELECTION_ID | \
                             ELECTION_ID\
                             """))
                 .add(
                     """
-                    ready | also require that the member leads or knows a leader, and that its vote counts
+                    ready | also require that the member leads or knows a leader, and has not lost its disk
                     voter | also require that the member is a voter whose vote counts; no leader is needed
                     ready-or-stalled | like --ready, but also succeed for a stalled replica (waiting cannot help it)
-                    timeout TIME | total time to wait for each group; default: 1s, with TLS or --transport 5s\
+                    timeout TIME | total time to wait for each group; default: 1s, or 5s with TLS or a custom transport\
                     """));
   }
 

@@ -50,7 +50,7 @@ public final class MembersSubcommand extends Subcommand {
                 .add(
                     """
                     timeout TIME | how long to wait for the result in each group; default: 15s
-                    json | print one JSON object instead of a sentence
+                    json | print JSON lines instead of text
                     observer | for add and replace: make it an observer (a non-voting member)
                     priority N | for add and replace: election priority; 0 for a witness, \
                     which votes but never leads; default: 1, or for replace the old member's\

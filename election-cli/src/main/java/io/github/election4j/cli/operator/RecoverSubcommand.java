@@ -57,7 +57,7 @@ public final class RecoverSubcommand extends Subcommand {
                     both are then ignored; default: the next era\
                     """)
                 .add(CONSENT + " | confirm that a majority of the old members is permanently gone")
-                .add("json | print one JSON object instead of a sentence"));
+                .add("json | print one JSON object for each group"));
   }
 
   @Override

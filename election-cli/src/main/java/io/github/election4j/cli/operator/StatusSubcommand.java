@@ -47,8 +47,9 @@ public final class StatusSubcommand extends Subcommand {
                             Options.COMMON, "a member to ask; repeat for each")))
                 .add(
                     """
-                    timeout TIME | how long to wait for each reply; default: 1s, with TLS or --transport 5s
-                    all | exit with 0 only if every vote counts and any single voter can be stopped safely
+                    timeout TIME | how long to wait for each reply; default: 1s, or 5s with TLS or a custom transport
+                    all | exit with 0 only if every vote counts and the cluster can spare any single \
+                    voter; small clusters are exempt, see below
                     watch | keep running and show changes; without a terminal, one line for each \
                     change
                     every TIME | polling interval of --watch; default: 1s
