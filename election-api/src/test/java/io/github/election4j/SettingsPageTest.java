@@ -40,11 +40,11 @@ class SettingsPageTest {
       Map.of("promise", "lease", "onShutdown", "handOverOnShutdown");
 
   /**
-   * Matches a row of the settings table. Group 1 is the key, and group 2 is the default if the
-   * default is a single value.
+   * Matches a row of the settings table. Group 1 is the key, and group 2 has the cells with
+   * defaults that are single values.
    */
   private static final Pattern ROW =
-      Pattern.compile("^\\| `([a-z-]+)` \\|[^|]*\\| (?:`([^`]*)` \\|)?", Pattern.MULTILINE);
+      Pattern.compile("^\\| `([a-z-]+)` \\|[^|]*\\|((?: `[^`]*` \\|)*)", Pattern.MULTILINE);
 
   @Test
   @DisplayName("settings.md lists exactly the keys of Settings.ALL, each with its default")
@@ -52,13 +52,19 @@ class SettingsPageTest {
     Map<String, String> rows = new TreeMap<>();
     ROW.matcher(Files.readString(PAGE))
         .results()
-        .forEach(row -> rows.put(row.group(1), row.group(2) == null ? "" : row.group(2)));
+        .forEach(row -> rows.put(row.group(1), row.group(2).replaceAll("[`|]", "").strip()));
 
     Map<String, String> defaults = new TreeMap<>();
     for (Setting setting : Settings.ALL) {
       String text = setting.defaultText();
       boolean isOff = text.isEmpty() && setting.placeholder().isEmpty();
-      defaults.put(setting.key(), isOff ? "false" : text.contains(" ") ? "" : text);
+      // If the default is a phrase, the page may give values that occur in the phrase.
+      String stated = rows.getOrDefault(setting.key(), "");
+      boolean fitsPhrase =
+          text.contains(" ")
+              && (stated.isEmpty()
+                  || List.of(text.split("[,; ]+")).containsAll(List.of(stated.split(" +"))));
+      defaults.put(setting.key(), isOff ? "false" : fitsPhrase ? stated : text);
     }
     assertEquals(defaults, rows);
   }

@@ -83,7 +83,7 @@ public final class Setting {
     return this;
   }
 
-  /** Sets the description of a default that cannot be read from a builder. */
+  /** Sets the description of a default that cannot be read from a builder, or is not one value. */
   Setting byDefault(String text) {
     defaultText = text;
     return this;

@@ -21,7 +21,8 @@ import java.util.Optional;
 /**
  * The table of all settings that can be given as strings. The property keys, the command-line
  * options, the output of {@code --help} and {@code --check}, and the test that checks {@code
- * settings.md} are all derived from this table, in row order.
+ * settings.md} are all derived from this table, in row order. So is the Spring Boot starter's
+ * metadata, in which {@code --key} becomes {@code election.key}.
  */
 public final class Settings {
 
@@ -61,8 +62,8 @@ public final class Settings {
           new Setting(
                   IDENTITY,
                   "replicas NAME:PORT",
-                  "run a replica, without --id, --member and --state; a DNS name, a"
-                      + " comma-separated list of HOST:PORT, or kubernetes:SELECTOR:PORT")
+                  "run a replica, without --id, --member and --state; a DNS name, a comma-separated"
+                      + " list of HOST:PORT, or kubernetes:SELECTOR:PORT")
               .variable("ELECTION_REPLICAS"),
           new Setting(BEHAVIOUR, "replica-address HOST:PORT", "the address of this replica")
               .reads(text -> text, ElectionBuilder::replicaAddress)
@@ -77,8 +78,9 @@ public final class Settings {
                       + " too low a value can result in two active leaders")
               .reads(SettingValues::durationOrZero, ElectionBuilder::replicaStaleness)
               .byDefault(
-                  "0ms for a fixed list, pods or localhost; for a DNS name, the JVM's DNS cache"
-                      + " time plus 40s, usually 70s in a Java program and 41s with election run"),
+                  "0ms for a fixed list, pods or localhost; for a DNS name, 40s plus the JVM's DNS"
+                      + " cache time, which a Java program counts as at least 30s: usually 70s, or"
+                      + " 41s with election run"),
           new Setting(
                   BEHAVIOUR,
                   "minimum-founders N",
@@ -91,12 +93,16 @@ public final class Settings {
                   "replica-zone NAME",
                   "the zone or node of this replica; voters are spread over zones")
               .reads(text -> text, ElectionBuilder::replicaZone)
+              .byDefault("with a list of pods, the pod's node")
               .variable("ELECTION_REPLICA_ZONE"),
           new Setting(TLS, "tls-cert FILE", "use TLS with this certificate, PEM or PKCS12")
               .alsoNamed(
                   "tlsCertificate", "tlsKeyStore", "tlsKeystore", "sslCert", "sslCertificate")
               .variable("ELECTION_TLS_CERT"),
-          new Setting(TLS, "tls-key FILE", "the certificate's private key, PEM")
+          new Setting(
+                  TLS,
+                  "tls-key FILE",
+                  "the certificate's private key, PEM; ignored with --tls-password")
               .byDefault("read from the --tls-cert file")
               .variable("ELECTION_TLS_KEY"),
           new Setting(TLS, "tls-password FILE", "a file with the password of a PKCS12 --tls-cert")
@@ -116,9 +122,12 @@ public final class Settings {
                   TIMING,
                   "timing PRESET",
                   "heartbeat and election timeout: local (50ms, 150ms..300ms), shared (150ms,"
-                      + " 500ms..1s) or wide (500ms, 2s..4s); the options below override individual"
-                      + " values; setting a preset, interval, timeout or lease turns off the"
-                      + " automatic lengthening of all timeouts")
+                      + " 500ms..1s) or wide (500ms, 2s..4s); the lease and the request timeout"
+                      + " equal the minimum election timeout. If you set --heartbeat,"
+                      + " --election-timeout, --lease or --rpc-timeout, the others are derived from"
+                      + " the preset, or from local: a heartbeat of 125ms alone gives a lease of"
+                      + " 375ms. Setting a preset or one of those four turns off the automatic"
+                      + " lengthening, unless you also set --stretch-up-to")
               .reads(SettingValues::preset, ElectionBuilder::timing)
               .byDefault("a lease of 1s, lengthened automatically after delays"),
           new Setting(
@@ -126,18 +135,25 @@ public final class Settings {
                   "stretch-up-to TIME",
                   "maximum timeout, as a duration or a preset: after delays, the lease and the"
                       + " minimum election timeout are lengthened (stretched) until that timeout"
-                      + " reaches this value; off by default if a preset, interval, timeout or"
-                      + " lease is set")
+                      + " reaches this value. If --timing, --heartbeat, --election-timeout, --lease"
+                      + " or --rpc-timeout is set, the lengthening is off by default; otherwise a"
+                      + " value below 1s, such as shared, also selects the preset local, with a"
+                      + " lease of 150ms")
               .reads(SettingValues::ceiling, ElectionBuilder::stretchUpTo)
               .shows(builder -> SettingValues.text(builder.stretchUpTo())),
-          new Setting(TIMING, "heartbeat TIME", "interval between the leader's heartbeats")
+          new Setting(
+                  TIMING,
+                  "heartbeat TIME",
+                  "interval between the leader's heartbeats"
+                      + changesDefaults("--election-timeout, --lease, --rpc-timeout"))
               .reads(SettingValues::duration, ElectionBuilder::heartbeatInterval)
               .shows(builder -> SettingValues.text(builder.settings().timing().heartbeatInterval()))
               .alsoNamed("heartbeatInterval"),
           new Setting(
                   TIMING,
                   "election-timeout MIN..MAX",
-                  "time without a heartbeat before an election starts")
+                  "time without a heartbeat before an election starts"
+                      + changesDefaults("--heartbeat, --lease, --rpc-timeout"))
               .reads(
                   SettingValues::durationRange,
                   (builder, range) -> builder.electionTimeout(range.getFirst(), range.getLast()))
@@ -145,8 +161,9 @@ public final class Settings {
           new Setting(
                   TIMING,
                   "lease TIME",
-                  "lease duration: for this long after a heartbeat, no other member can become the"
-                      + " active leader")
+                  "lease duration: how long after the last heartbeat the successor of a failed"
+                      + " leader normally waits before it becomes active"
+                      + changesDefaults("--heartbeat, --election-timeout, --rpc-timeout"))
               .reads(SettingValues::duration, ElectionBuilder::lease)
               .shows(builder -> SettingValues.text(builder.settings().lease().promise())),
           new Setting(
@@ -154,14 +171,19 @@ public final class Settings {
               .reads(SettingValues::fraction, ElectionBuilder::maxClockDrift)
               .shows(builder -> Double.toString(builder.settings().lease().maxClockDrift()))
               .alsoNamed("maxClockDrift"),
-          new Setting(TIMING, "rpc-timeout TIME", "timeout of one request")
+          new Setting(
+                  TIMING,
+                  "rpc-timeout TIME",
+                  "timeout of one request"
+                      + changesDefaults("--heartbeat, --election-timeout, --lease"))
               .reads(SettingValues::duration, ElectionBuilder::rpcTimeout)
               .shows(builder -> SettingValues.text(builder.settings().timing().rpcTimeout())),
           new Setting(
                   BEHAVIOUR,
                   "priority N",
                   "election priority at the cluster's first start; later, use election members add."
-                      + " Higher values are preferred, and a member with 0 does not lead")
+                      + " Higher values are preferred, and a member with 0 does not lead. If"
+                      + " election run has several groups, the default differs by group")
               .reads(
                   SettingValues.wholeNumber(0, WireLimits.MAX_PRIORITY), ElectionBuilder::priority)
               .shows(builder -> Integer.toString(Member.DEFAULT_PRIORITY)),
@@ -173,9 +195,9 @@ public final class Settings {
           new Setting(
                   BEHAVIOUR,
                   "activation WHEN",
-                  "when a new leader becomes active: exclusive (after the previous lease has"
-                      + " expired) or elected (immediately; safe only if your resources check the"
-                      + " fencing token)")
+                  "when a new leader becomes active: exclusive (after the previous lease has ended)"
+                      + " or elected (immediately; safe only if your resources check the fencing"
+                      + " token)")
               .reads(SettingValues::activation, ElectionBuilder::activation)
               .shows(builder -> SettingValues.word(builder.settings().lease().activation())),
           new Setting(
@@ -183,13 +205,14 @@ public final class Settings {
                   "refused-means-dead",
                   "treat a refused connection as proof that a member is dead, and do not wait for"
                       + " its lease; safe only if no proxy, load balancer, port mapping, NAT or"
-                      + " rejecting firewall is between the members")
+                      + " rejecting firewall is between the members; election run refuses it with a"
+                      + " program")
               .reads(SettingValues::flag, ElectionBuilder::refusedMeansDead),
           new Setting(
                   BEHAVIOUR,
                   "allow-admin FROM",
-                  "who may send admin commands (resign, transfer, reset, members): loopback, none"
-                      + " or tls")
+                  "who may send admin commands (such as resign, transfer, reset and members):"
+                      + " loopback, none or tls")
               .reads(SettingValues::allowAdmin, ElectionBuilder::allowAdmin)
               .shows(builder -> SettingValues.word(builder.settings().handOver().allowAdmin())),
           new Setting(
@@ -204,7 +227,7 @@ public final class Settings {
                   "first-term-from-clock",
                   "take the first term of a new cluster from the wall clock instead of starting at"
                       + " 1, so that fencing tokens keep increasing even if the cluster is"
-                      + " recreated; always on for replicas")
+                      + " recreated, unless it was ever recovered; always on for replicas")
               .reads(SettingValues::flag, ElectionBuilder::firstTermFromClock),
           new Setting(
                   LIBRARY,
@@ -220,28 +243,50 @@ public final class Settings {
           new Setting(
                   LIBRARY,
                   "eligible",
-                  "whether the member is eligible to lead as soon as it starts")
+                  "whether the member may lead from its start, or in Spring Boot from when the"
+                      + " application is ready")
               .reads(SettingValues::flag, ElectionBuilder::eligible)
               .byDefault("true"),
           new Setting(
                   LIBRARY,
                   "task-grace TIME",
-                  "grace period: how long a hand-over waits for tasks and jobs to finish")
+                  "grace period: how long a hand-over waits for tasks and jobs to end. A value"
+                      + " replaces both defaults, so a value below 15s shortens the wait for"
+                      + " scheduled jobs. Unless --close-timeout is set, that timeout becomes 1.5"
+                      + " times this value, and at least 2s")
               .reads(SettingValues::durationOrZero, ElectionBuilder::taskGrace)
-              .shows(builder -> SettingValues.text(builder.settings().handOver().taskGrace()))
+              .byDefault("1s for tasks, 15s for scheduled jobs")
               .alsoNamed("grace"),
-          new Setting(LIBRARY, "close-timeout TIME", "how long close() may take")
+          new Setting(
+                  LIBRARY,
+                  "close-timeout TIME",
+                  "how long close() may take, apart from the time that a replica needs to leave its"
+                      + " cluster. Unless --task-grace is set, a value below 22.5s also shortens"
+                      + " the grace period of scheduled jobs, to two thirds of this value")
               .reads(SettingValues::closeTimeout, ElectionBuilder::closeTimeout)
-              .shows(builder -> SettingValues.text(builder.settings().handOver().closeTimeout())),
+              .byDefault("2s, or 22.5s with scheduled jobs"),
           new Setting(LIBRARY, "hand-over-on-shutdown", "close the member in a shutdown hook")
               .reads(SettingValues::flag, ElectionBuilder::handOverOnShutdown)
               .alsoNamed("handoverOnShutdown"),
-          new Setting(LIBRARY, "platform-threads", "run tasks and listeners on platform threads")
-              .reads(SettingValues::flag, Settings::usePlatformThreads),
+          new Setting(
+                  LIBRARY,
+                  "platform-threads",
+                  "run tasks, scheduled jobs and listeners on platform threads")
+              .reads(SettingValues::flag, Settings::usePlatformThreads)
+              .byDefault(
+                  "in Spring Boot, true unless spring.threads.virtual.enabled is true; otherwise"
+                      + " false"),
           new Setting(LIBRARY, "transport NAME", "the transport, if several are installed")
               .reads(name -> name, ElectionBuilder::transport));
 
   private Settings() {}
+
+  /** Returns the end of the help text of a setting from which the other times are derived. */
+  private static String changesDefaults(String options) {
+    return "; setting it, even to the default, changes the defaults of "
+        + options
+        + " and --stretch-up-to (see --timing)";
+  }
 
   private static void usePlatformThreads(ElectionBuilder builder, boolean wanted) {
     if (wanted) {
