@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The starter's configuration metadata")
 class MetadataTest {
 
-  private static final Path FILE =
+  static final Path FILE =
       Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
 
   @Test

@@ -1,0 +1,312 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.ConfigurationException;
+import io.github.election4j.Election;
+import io.github.election4j.ElectionBuilder;
+import io.github.election4j.Recovered;
+import io.github.election4j.Schedule;
+import io.github.election4j.internal.settings.Setting;
+import io.github.election4j.internal.settings.Settings;
+import io.github.election4j.spi.ElectionEngine;
+import io.github.election4j.spi.ElectionPlan;
+import io.github.election4j.spi.RecoveryPlan;
+import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.spi.StartOptions;
+import io.github.election4j.testkit.FreePorts;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.core.env.AbstractEnvironment;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+
+/**
+ * Users copy a default from the help or from their IDE, and expect that nothing changes. This test
+ * does the same for each setting, with a real persistent member and a real replica. It belongs to
+ * the starter, because only this module has the metadata, Spring's own defaults and the engine.
+ */
+@DisplayName("The defaults that the command's help and Spring's metadata show")
+class ShownDefaultsTest {
+
+  private static final String JOBS = "scheduled jobs";
+
+  /**
+   * The settings whose shown default changes something, each with the other things that change. The
+   * setting's description must contain these words.
+   */
+  private static final Map<String, Set<String>> EXCEPTIONS =
+      Map.of(
+          "heartbeat", Set.of("election-timeout", "lease", "rpc-timeout", "stretch-up-to"),
+          "election-timeout", Set.of("heartbeat", "stretch-up-to"),
+          "lease", Set.of("heartbeat", "election-timeout", "stretch-up-to"),
+          "rpc-timeout", Set.of("heartbeat", "election-timeout", "stretch-up-to"),
+          "task-grace", Set.of(JOBS, "close-timeout"),
+          "close-timeout", Set.of(JOBS));
+
+  /**
+   * The settings whose default is a phrase, each with the values that the phrase gives for the
+   * members of this test. Where that list is empty, the phrase has no value that a user could copy,
+   * and nothing is compared.
+   */
+  private static final Map<String, List<String>> PHRASES =
+      Map.of(
+          "bind", List.of(),
+          "replica-address", List.of(),
+          "replica-zone", List.of(),
+          "tls-key", List.of(),
+          "timing", List.of(),
+          "replica-staleness", List.of("0ms"),
+          "task-grace", List.of("1s", "15s"),
+          "close-timeout", List.of("2s", "22.5s"),
+          "platform-threads", List.of("true"));
+
+  /** The words that users know for the effective values. Any other value keeps its name. */
+  private static final Map<String, String> WORDS =
+      Map.ofEntries(
+          Map.entry("settings.timing.heartbeatInterval", "heartbeat"),
+          Map.entry("settings.timing.minElectionTimeout", "election-timeout"),
+          Map.entry("settings.timing.maxElectionTimeout", "election-timeout"),
+          Map.entry("settings.timing.rpcTimeout", "rpc-timeout"),
+          Map.entry("settings.lease.promise", "lease"),
+          Map.entry("settings.handOver.taskGrace", "task-grace"),
+          Map.entry("settings.handOver.closeTimeout", "close-timeout"),
+          Map.entry("options.stretchUpTo", "stretch-up-to"),
+          Map.entry("options.jobGrace", JOBS),
+          Map.entry("closeTimeout", "close-timeout"),
+          Map.entry("closeTimeoutWithJob", "close-timeout"));
+
+  private static final Pattern PROPERTY =
+      Pattern.compile(
+          "\"name\": \"election\\.([a-z-]+)\", \"type\": \"[^\"]+\", (?:\"defaultValue\":"
+              + " \"([^\"]*)\", )?\"description\": \"(.*?)(?: Default: (.*)\\.)?\"}");
+
+  enum Place {
+    HELP,
+    METADATA
+  }
+
+  /** What one place says about a setting. {@code byDefault} is empty if it shows no default. */
+  record Shown(Place place, Setting setting, String description, String byDefault) {
+
+    boolean isPhrase() {
+      return byDefault.contains(" ");
+    }
+
+    /** A reader takes a switch without a default to be off. */
+    List<String> values() {
+      if (isPhrase()) {
+        return PHRASES.getOrDefault(setting.key(), List.of());
+      }
+      if (byDefault.isEmpty()) {
+        return setting.placeholder().isEmpty() ? List.of("false") : List.of();
+      }
+      return List.of(byDefault);
+    }
+
+    @Override
+    public String toString() {
+      return "%s of %s, default '%s'".formatted(place, setting.key(), byDefault);
+    }
+  }
+
+  private static Stream<Shown> shown() throws IOException {
+    String metadata = Files.readString(MetadataTest.FILE);
+    List<Shown> all = new ArrayList<>();
+    for (Setting setting : Settings.ALL) {
+      if (setting.kind() != Setting.Kind.LIBRARY) {
+        all.add(new Shown(Place.HELP, setting, setting.help(), setting.defaultText()));
+      }
+      all.add(
+          PROPERTY
+              .matcher(metadata)
+              .results()
+              .filter(row -> Settings.named(row.group(1)).equals(Optional.of(setting)))
+              .map(
+                  row ->
+                      new Shown(
+                          Place.METADATA,
+                          setting,
+                          row.group(3),
+                          Objects.toString(row.group(2), Objects.toString(row.group(4), ""))))
+              .findFirst()
+              .orElseThrow(() -> new AssertionError("the metadata lacks " + setting.key())));
+    }
+    return all.stream();
+  }
+
+  @ParameterizedTest
+  @MethodSource("shown")
+  @DisplayName(
+      "Giving a setting its shown default changes no effective value, with or without a scheduled"
+          + " job, unless the setting's description says what changes")
+  void changesNothing(Shown shown, @TempDir Path state) {
+    String key = shown.setting().key();
+    Set<String> changed = new TreeSet<>();
+    for (String value : shown.values()) {
+      changed.addAll(changedBy(shown.place(), key, value, state));
+    }
+    // A phrase gives several values, and only one of them can be the setting's own value.
+    if (shown.isPhrase() && shown.values().size() > 1) {
+      changed.remove(key);
+    }
+
+    assertEquals(new TreeSet<>(EXCEPTIONS.getOrDefault(key, Set.of())), changed, shown::toString);
+    assertEquals(
+        List.of(),
+        changed.stream().filter(word -> !shown.description().contains(word)).toList(),
+        () -> shown + ": the description does not say that these change");
+  }
+
+  @Test
+  @DisplayName("The test lists exactly the defaults that are phrases, with values that they give")
+  void listsAreCurrent() throws IOException {
+    Set<String> phrases = new TreeSet<>();
+    for (Shown shown : shown().filter(Shown::isPhrase).toList()) {
+      phrases.add(shown.setting().key());
+      List<String> words = List.of(shown.byDefault().split("[,; ]+"));
+      assertTrue(words.containsAll(shown.values()), shown::toString);
+    }
+
+    assertEquals(new TreeSet<>(PHRASES.keySet()), phrases);
+    assertTrue(Settings.ALL.stream().map(Setting::key).toList().containsAll(EXCEPTIONS.keySet()));
+  }
+
+  /** Returns the words for the effective values that differ if the setting is given. */
+  private static Set<String> changedBy(Place place, String key, String value, Path state) {
+    String address = "127.0.0.1:" + FreePorts.next();
+    Map<String, String> persistent =
+        Map.of("id", "a", "member", "a=" + address, "state", state.toString());
+    Set<String> changed = new TreeSet<>();
+    List<ConfigurationException> refusals = new ArrayList<>();
+    for (Map<String, String> base : List.of(persistent, Map.of("replicas", address))) {
+      Map<String, Object> before = effective(builder(place, base));
+      Map<String, String> given = new HashMap<>(base);
+      given.put(key, value);
+      try {
+        effective(builder(place, given))
+            .forEach(
+                (name, after) -> {
+                  if (!after.equals(before.get(name))) {
+                    changed.add(WORDS.getOrDefault(name, name));
+                  }
+                });
+      } catch (ConfigurationException ofOtherKindOfMember) {
+        // A refusal that names the setting misleads nobody.
+        refusals.add(ofOtherKindOfMember);
+        assertEquals(key, ofOtherKindOfMember.faults().getFirst().setting());
+      }
+    }
+    assertTrue(refusals.size() < 2, () -> "no member accepts the default: " + refusals);
+    return changed;
+  }
+
+  /** The command reads its options with the same parsers as {@code builderFrom}. */
+  private static ElectionBuilder builder(Place place, Map<String, String> settings) {
+    Map<String, Object> properties = new HashMap<>();
+    settings.forEach((key, value) -> properties.put("election." + key, value));
+    ConfigurableEnvironment environment = new AbstractEnvironment() {};
+    environment.getPropertySources().addFirst(new MapPropertySource("test", properties));
+    return switch (place) {
+      case HELP -> Election.builderFrom(settings, "");
+      case METADATA -> new ElectionEnvironment(environment).builder();
+    };
+  }
+
+  /** Starts the member, and returns by name what the engine has received and what it derives. */
+  private static Map<String, Object> effective(ElectionBuilder builder) {
+    Map<String, Object> values = new HashMap<>();
+    try (Election election = builder.engine(new RecordingEngine(values)).start()) {
+      // A replica's shutdown time includes the leave wait, which follows from the timeouts.
+      if (Optional.empty().equals(values.get("options.replicas"))) {
+        values.put("closeTimeout", shutdownMillis(election));
+        election.schedule("job", Schedule.every(Duration.ofDays(36_500)), run -> {});
+        values.put("closeTimeoutWithJob", shutdownMillis(election));
+      }
+    }
+    return values;
+  }
+
+  private static long shutdownMillis(Election election) {
+    return Objects.requireNonNull(election.namedCounters().byName().get("shutdown-millis"));
+  }
+
+  /** Uses reflection, so that a new component or option is compared too. */
+  private record RecordingEngine(Map<String, Object> values) implements ElectionEngine {
+
+    @Override
+    public Election start(ElectionPlan plan, StartOptions options) {
+      add("self", plan.self());
+      add("founders", plan.founders());
+      add("settings", plan.settings());
+      add("storage", plan.seams().storage());
+      add("transport", plan.seams().transport().description());
+      add("users", plan.users());
+      for (Method method : StartOptions.class.getMethods()) {
+        if (method.getDeclaringClass() == StartOptions.class && method.getParameterCount() == 0) {
+          add("options." + method.getName(), read(method, options));
+        }
+      }
+      // toString() repeats other options, and a list of replicas has no equals().
+      values.remove("options.toString");
+      add("options.replicas", options.replicas().map(ReplicaList::staleness));
+      return ServiceLoader.load(ElectionEngine.class)
+          .findFirst()
+          .orElseThrow()
+          .start(plan, options);
+    }
+
+    private void add(String name, Object value) {
+      if (value instanceof Record) {
+        for (RecordComponent part : value.getClass().getRecordComponents()) {
+          add(name + "." + part.getName(), read(part.getAccessor(), value));
+        }
+      } else {
+        values.put(name, value);
+      }
+    }
+
+    private static Object read(Method getter, Object owner) {
+      try {
+        return getter.invoke(owner);
+      } catch (ReflectiveOperationException failure) {
+        throw new IllegalStateException(failure);
+      }
+    }
+
+    @Override
+    public Election start(ElectionPlan plan) {
+      return start(plan, StartOptions.DEFAULTS);
+    }
+
+    @Override
+    public Recovered recover(RecoveryPlan plan) {
+      throw new UnsupportedOperationException();
+    }
+  }
+}
