@@ -29,6 +29,10 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * indicators {@code election} and {@code electionVote} are registered, and with Micrometer, the
  * meters {@code election.*}.
  *
+ * <p>With {@code election.eligible=false}, the member stays ineligible when the application is
+ * ready. With {@code election.enabled=false}, the bean neither votes nor leads, and has no meters.
+ * With {@code election.standalone=true}, it leads without an election.
+ *
  * <p>This auto-configuration backs off if the application defines its own {@link Election} bean.
  * {@link LeaderScheduled} then works with the application's bean.
  *

@@ -34,11 +34,14 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>The method takes no parameter, or a {@link ScheduledRun}. It is called through the bean's
  * proxy, so a transaction commits inside the run. A direct call is an ordinary call, on any
- * replica. Each run is Spring's observation of a scheduled task, inside the {@code TaskDecorator}
- * of the scheduler that would run a {@code Scheduled} method. Its thread is virtual if {@code
- * spring.threads.virtual.enabled} is true, unless {@code election.platform-threads} is set. The
- * starter warns if the method's transaction would commit after a checked exception; it does not
- * check the methods that the job calls.
+ * replica. The starter warns if the method's transaction would commit after a checked exception
+ * that the method declares; it does not check the methods that the job calls.
+ *
+ * <p>Each run gets the same metrics and traces as a run of a {@code Scheduled} method, and runs
+ * inside the {@code TaskDecorator} of the scheduler that would run such a method. By default it
+ * runs on a platform thread, or on a virtual thread if {@code spring.threads.virtual.enabled} is
+ * true. The property {@code election.platform-threads} overrides that choice. If the application
+ * defines its own {@link Election} bean, that bean's builder chooses the threads.
  *
  * <p><b>A run that ignores its interrupt, as JDBC and JPA do on a platform thread, can overlap the
  * next leader's repetition or next tick:</b> see {@link ScheduledRun#isValid()}.
@@ -49,7 +52,7 @@ import org.springframework.aot.hint.annotation.Reflective;
  *   <li>The method or its class is {@code Async}, the result is a future or reactive, or the method
  *       is a Kotlin {@code suspend} function. A hand-over would not wait for the work.
  *   <li>The method is also {@code Scheduled}, so it would run on every replica.
- *   <li>{@link #scheduler} is set, or {@link #zone} without {@link #cron}, which has no effect.
+ *   <li>{@link #scheduler} is set, or {@link #zone} is set without {@link #cron}.
  *   <li>The method has other parameters or an invalid schedule, the proxy cannot intercept it, or
  *       its bean is a prototype.
  * </ul>
@@ -61,8 +64,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>Without a {@link #name}, the job's name is {@code beanName.methodName}. If the annotation is
  * repeated on a method, each further annotation defines a separate job, with the suffix {@code #2},
- * {@code #3} and so on. These jobs wait for each other. An overriding method that is not annotated
- * inherits the annotation. This annotation can also be used as a meta-annotation.
+ * {@code #3} and so on. These jobs wait for each other. Annotated overloads of a method continue
+ * that numbering. An overriding method that is not annotated inherits the annotation. This
+ * annotation can also be used as a meta-annotation.
  *
  * @since 0.1
  */
@@ -139,11 +143,13 @@ public @interface LeaderScheduled {
 
   /**
    * Repeats a run that a crash or a deployment has interrupted, if its tick is younger than this
-   * time: see {@link Schedule#atLeastOnceWithin}. It needs {@link #cron} or {@link #fixedRate}. The
+   * time. <b>A newly deployed job also runs its latest tick at once,</b> if that tick is younger
+   * than this time, and a finished run is repeated if its records were lost: see {@link
+   * Schedule#atLeastOnceWithin}. This attribute needs {@link #cron} or {@link #fixedRate}. The
    * interrupted run can overlap the repetition: see {@link ScheduledRun#isValid()}.
    *
-   * @return a number in {@link #timeUnit}, or a duration such as {@code 6h}; by default a tick
-   *     starts at most once
+   * @return a number in {@link #timeUnit}, or a duration such as {@code 6h}; by default an
+   *     interrupted run is not repeated
    */
   String atLeastOnceWithin() default "";
 
@@ -155,7 +161,7 @@ public @interface LeaderScheduled {
   TimeUnit timeUnit() default TimeUnit.MILLISECONDS;
 
   /**
-   * Must be empty, because each run has its own thread and does not use a Spring scheduler.
+   * Must be empty, because a job runs on a thread of the election, and not on a Spring scheduler.
    *
    * @return the empty string
    */
