@@ -175,9 +175,9 @@ final class RaftState {
   }
 
   /**
-   * Whether this node considers a leader alive, and therefore refuses all candidates (thesis
-   * 4.2.3). Safety: a leader that is handing over considers itself alive until it has released its
-   * lease. If it voted earlier, it would cut short the grace period of its tasks.
+   * Whether this node considers a leader alive, and therefore refuses candidates that lack its
+   * release (thesis 4.2.3). Safety: a leader that is handing over considers itself alive until it
+   * has released its lease. If it voted earlier, it would cut short the grace period of its tasks.
    */
   boolean isLeaderAlive(long nowNanos) {
     return role instanceof RoleState.Leader leading
@@ -415,7 +415,7 @@ final class RaftState {
    * every quorum that supports its lease, so it must store the stretched length as the other voters
    * do. Otherwise the leader could restart and help to elect a member with short timeouts, while a
    * supervised program still relies on the old lease. The configured length need not be stored,
-   * because a restarted node refuses all candidates for at least that long.
+   * because a restarted node refuses candidates without a release for at least that long.
    */
   void promiseToSelf(long nowNanos) {
     long promise = Math.max(neededPromiseNanos(), promiseInForceNanos);
