@@ -7,7 +7,8 @@
  * Lists the pods of replicas by asking the Kubernetes API server, for a replica list of the form
  * {@code kubernetes:SELECTOR:PORT}. It is enough to put this module on the module path or class
  * path. The pod's service account must be allowed to list the pods of its namespace. The module
- * writes nothing to the API server.
+ * writes nothing to the API server. On JDK 21, an image that is linked with {@code jlink} also
+ * needs the module {@code jdk.crypto.ec}.
  *
  * <p>The address of the API server is taken from the environment variables {@code
  * KUBERNETES_SERVICE_HOST} and {@code KUBERNETES_SERVICE_PORT}. The files {@code token} and {@code
@@ -21,8 +22,9 @@
  * 10 s; once its own pod is listed, the interval is at least 100 ms for each listed pod. The
  * elections of one process do not share their requests, and probes make none.
  *
- * <p><b>Limits.</b> A list may have 1,000 unfinished pods and 64 MiB. The deadline of a request is
- * 4 s, and doubles after each timeout, up to 60 s. {@code Retry-After} is obeyed for up to 60 s.
+ * <p><b>Limits.</b> A list may have 1,000 unfinished pods and 64 MiB. The deadline for a whole list
+ * is 4 s at first. After a slow reply or a timeout, the next list gets twice as long as that
+ * attempt took, up to 60 s. {@code Retry-After} is obeyed for up to 60 s.
  *
  * <p><b>Names.</b> The log and the health show a replica as {@code POD/ADDRESS}, but an observer
  * knows only the pods that existed when it joined. The id in the API and in events is the address.

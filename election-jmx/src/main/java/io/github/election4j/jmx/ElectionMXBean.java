@@ -9,14 +9,14 @@ import java.util.Map;
 
 /**
  * The management interface of a member, with its state, its counters and its admin commands. The
- * bean is registered soon after the start of the member, and unregistered when {@code close()} of
- * the member returns. Its name is
+ * bean is registered soon after the start of the member, and unregistered when the member is
+ * closed. Its name is
  *
  * <pre>io.github.election4j:type=Election,group=GROUP,member=ID</pre>
  *
- * <p>A value that contains a colon is quoted. A second member with the same group and id in one
- * JVM, for example in tests, also has {@code instance=2}. A replica that moves to another address
- * keeps the name with its first id.
+ * <p>A value that contains a colon is quoted, as in {@code member="10.0.0.1:7400"}. A second member
+ * with the same group and id in one JVM, for example in tests, also has {@code instance=2}. A
+ * replica that moves to another address keeps the name with its first id.
  *
  * <p>Each attribute has the current value at the moment of reading. Durations are in seconds. A
  * string attribute whose value is unknown is empty.
@@ -27,7 +27,8 @@ import java.util.Map;
  *
  * <p><b>Admin commands.</b> Every client of the MBean server may invoke the operations; {@code
  * allowAdmin} does not apply here. The operations block until they are carried out, for ten seconds
- * at most. If an operation fails, it throws {@link IllegalStateException} with the reason.
+ * at most. If an operation fails or times out, it throws {@link IllegalStateException} with the
+ * reason. After a timeout, the hand-over may still complete.
  *
  * @since 0.1
  */
@@ -77,36 +78,38 @@ public interface ElectionMXBean {
   /**
    * Returns whether the member is the active leader.
    *
-   * @return true for one member of a cluster at most
+   * @return the value of {@link io.github.election4j.Election#isLeader()}
    */
   boolean isActive();
 
   /**
    * Returns whether the member is live: see {@link io.github.election4j.ElectionHealth}.
    *
-   * @return false only if the member must be restarted
+   * @return false if the member has failed or was closed
    */
   boolean isLive();
 
   /**
-   * Returns whether the member is the active leader, or knows a leader.
+   * Returns whether the member is ready: see {@link io.github.election4j.ElectionHealth}.
    *
    * @return true if the member is ready; false during each election, for example
    */
   boolean isReady();
 
   /**
-   * Returns whether the member may lead at present: see {@link
+   * Returns whether the member is eligible at present: see {@link
    * io.github.election4j.Election#isEligible()}.
    *
-   * @return true if the member may lead; otherwise {@link #getHealth()} gives the reason
+   * @return true if the member is eligible. The {@linkplain #getCounters() counters} named {@code
+   *     not-eligible-REASON} say why a running member is not eligible
    */
   default boolean isEligible() {
     return true;
   }
 
   /**
-   * Returns the state of the member in words, with the reason if it is not eligible.
+   * Returns the state of the member in words: see {@link
+   * io.github.election4j.ElectionHealth#detail()}.
    *
    * @return human-readable text
    */
@@ -174,9 +177,10 @@ public interface ElectionMXBean {
   int getMissingVoters();
 
   /**
-   * Returns why the member has no leader, or why the leader does not reach it, and what to do.
+   * Returns why the member has no leader, why the leader does not reach it, or what its hand-over
+   * is waiting for.
    *
-   * @return an empty string if there is no problem
+   * @return an empty string if none of these applies
    */
   String getDiagnosis();
 
@@ -197,7 +201,7 @@ public interface ElectionMXBean {
   /**
    * Returns the members of the cluster.
    *
-   * @return the ids of the members, in order
+   * @return the ids of the members, sorted
    */
   List<String> getMembers();
 
@@ -206,7 +210,8 @@ public interface ElectionMXBean {
    * io.github.election4j.NamedCounters#byPath()}, such as {@code heartbeats.sent} and {@code
    * elections.lost.TIMED_OUT}. The map has no entry for a kind that has not occurred.
    *
-   * @return counts, and times in seconds
+   * @return counts, and times in seconds unless the name has another unit, as {@code
+   *     shutdown-millis} does
    */
   Map<String, Double> getCounters();
 

@@ -90,7 +90,9 @@ public final class InMemoryCluster implements AutoCloseable {
   }
 
   /**
-   * Returns a builder for a cluster with custom members or settings.
+   * Returns a builder for a cluster with custom members or settings. The members use the short
+   * timeouts of {@link ElectionSettings.Timing#LOCAL}, unless {@link Builder#each} sets other
+   * timeouts.
    *
    * @return a new builder
    */
@@ -227,7 +229,8 @@ public final class InMemoryCluster implements AutoCloseable {
 
   /**
    * Waits until exactly one running member is the active leader, has been answered by a majority
-   * since it was elected, and is recognized as the leader by a majority of the initial members.
+   * since it was elected, and is recognized as the leader by enough running members. Their number
+   * must exceed half the number of initial members, and members that have joined later count too.
    * Blocks.
    *
    * @param timeout the maximum time to wait

@@ -26,20 +26,21 @@ import java.util.function.Supplier;
 
 /**
  * A network inside this JVM on which a test can inject faults. Members are identified by their
- * addresses, which may be any text; {@link InMemoryCluster} uses the member ids. One network serves
- * one group.
+ * addresses, which are names without blanks; {@link InMemoryCluster} uses the member ids. Two
+ * members cannot share an address, even if they belong to different groups.
  *
- * <p>Calls really block, each message is really encoded and decoded, and each request is handled on
- * a virtual thread of its own, as over TCP. A message that is lost, or sent over a cut link, leaves
- * its call waiting until the timeout. Faults take effect at once, also for messages in transit.
- * Requests may overtake each other even when no reordering is configured.
+ * <p>Calls really block, requests are really encoded and decoded, and each request is handled on a
+ * virtual thread of its own. A message that is lost, or sent over a cut link, leaves its call
+ * waiting until the timeout. A cut takes effect at once, even for messages in transit. A new {@link
+ * LinkQuality} applies only to later messages. Requests may overtake each other even when no
+ * reordering is configured.
  *
  * <p>Random faults depend on a seed: with the same seed and link qualities, the n-th message from
  * one address to another is always treated the same. Which message is the n-th depends on the
  * threads that send them.
  *
- * <p>All methods may be called from any thread, and none but {@link #close} blocks. No argument may
- * be null.
+ * <p>All methods may be called from any thread, and only {@link #kill} and {@link #close} block. No
+ * argument may be null.
  *
  * @since 0.1
  */
@@ -193,7 +194,8 @@ public final class InMemoryNetwork implements AutoCloseable {
 
   /**
    * Takes a member off the network, as if its process had been killed: closes the transport at the
-   * address, if there is one, without closing the member.
+   * address, if there is one, without closing the member. Waits at most a second for the requests
+   * that the member is handling.
    *
    * @param address the address of the member
    */
@@ -202,9 +204,9 @@ public final class InMemoryNetwork implements AutoCloseable {
   }
 
   /**
-   * Closes every transport that is still open, and ends all threads. Waits at most a second for the
-   * handlers of each transport. Idempotent. A transport cannot be opened on this network
-   * afterwards.
+   * Closes every transport that is still open, and drops the messages in transit. Waits at most a
+   * second for the handlers of each transport. Idempotent. A transport cannot be opened on this
+   * network afterwards.
    */
   @Override
   public void close() {

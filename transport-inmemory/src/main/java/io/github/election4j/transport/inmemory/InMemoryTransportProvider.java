@@ -14,8 +14,12 @@ import java.util.Optional;
 
 /**
  * The transport named {@code inmemory}: all members of this JVM that choose it by name reach each
- * other, over one network without faults. Addresses may be any text without blanks. A test that
- * needs a private network or fault injection uses {@link InMemoryNetwork#transport} instead.
+ * other, over one network without faults. An address is any text of 1 to 512 bytes without blanks.
+ * A test that needs a private network or fault injection uses {@link InMemoryNetwork#transport}
+ * instead.
+ *
+ * <p>If no other transport is installed, a member that names no transport also gets this one, and a
+ * warning is logged once in the process.
  *
  * @since 0.1
  */

@@ -97,20 +97,24 @@ import java.util.function.UnaryOperator;
  * assertEquals(tick, starts.poll());
  * }
  *
- * <p>It differs from a real member in these ways:
+ * <p>These are the main differences from a real member:
  *
  * <ul>
  *   <li>Listeners run on the thread that causes the event, before the call that causes the event
- *       returns. There are no events for changes of the role or the members, and the counters of
- *       elections and messages are zero.
+ *       returns. If a listener is already running, that listener's thread delivers the event
+ *       afterwards.
+ *   <li>There are no events for changes of the role or the members, and the counters of elections
+ *       and messages are zero.
  *   <li>A call that ends a leadership waits for the tasks, for at most the task grace period,
  *       unless the call is made from a task. The grace period is 10 s by default.
  *   <li>The delays of {@link OnFailure} do not apply: a failed task runs again at the next {@link
  *       #grant()}. Likewise {@link #syncMembers} calls its supplier once in each leadership.
- *   <li>{@link #resign} hands over to an imaginary member, {@code other}.
+ *   <li>{@link #resign} hands over to an imaginary member, {@code other}, and {@link #transferTo}
+ *       accepts any id as the successor.
  *   <li>{@linkplain #schedule Scheduled jobs} use the same grace period as tasks, which is always
- *       measured in real time. Ticks that pass while {@code other} leads are treated as done. A
- *       tick after {@link #lose()} runs at the next {@link #grant()}.
+ *       measured in real time. If ticks pass after {@link #lose()}, the latest of them runs at the
+ *       next {@link #grant()}. Ticks that pass while {@code other} leads are treated as done,
+ *       unless the schedule has {@link Schedule#atLeastOnceWithin}.
  * </ul>
  *
  * <p>Thread-safe.
@@ -274,8 +278,8 @@ public final class ManualElection implements Election {
   /**
    * Makes this member the active leader in a new term, and starts its tasks. If the member is not
    * eligible, it becomes the leader as soon as it becomes eligible, because the grant remains in
-   * effect until {@link #lose()} or {@link #handOver()} is called. If the member is already the
-   * leader, failed tasks that have a failure policy run again.
+   * effect until a method such as {@link #lose()} or {@link #handOver()} revokes it. If the member
+   * is already the leader, failed tasks that have a failure policy run again.
    *
    * @return this election
    * @throws IllegalStateException if this election is closed
@@ -351,7 +355,8 @@ public final class ManualElection implements Election {
 
   /**
    * Waits until no scheduled job is running or about to start. {@link #jobs()} then has the
-   * outcomes of all runs. A run that has outlasted its grace period is not waited for.
+   * outcomes of all runs. A run that has outlasted its grace period is waited for too, but only
+   * until the next {@link #grant()}.
    *
    * @param timeout the longest wait, in real time
    * @throws TimeoutException if a job is still running after that time

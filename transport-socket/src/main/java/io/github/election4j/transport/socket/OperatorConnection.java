@@ -53,8 +53,8 @@ public final class OperatorConnection implements AutoCloseable {
    * each group. Does not block.
    *
    * @param member the member to ask; not null
-   * @param tls TLS settings with the certificate of an operator, which admin commands require, or
-   *     of a member; not null
+   * @param tls TLS settings with the certificate of an operator or of a member; see {@link
+   *     SocketTls} for what each certificate permits; not null
    * @return a new instance, which the caller must close; never null
    */
   public static OperatorConnection to(Member member, SocketTls tls) {
@@ -79,7 +79,7 @@ public final class OperatorConnection implements AutoCloseable {
     return session.ask(group, request, Deadline.after(Clock.SYSTEM, timeout));
   }
 
-  /** Closes the connection, without blocking. Pending requests fail. */
+  /** Closes the connection, without blocking. The requests that are pending on it fail. */
   @Override
   public void close() {
     session.close();

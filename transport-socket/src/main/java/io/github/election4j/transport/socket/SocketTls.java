@@ -24,8 +24,8 @@ import javax.net.ssl.SSLContext;
  * The TLS settings of a {@link SocketTransport}, with mutual authentication.
  *
  * <p>Each side needs a certificate with its key. It also needs the certificate authorities that it
- * trusts or, without an authority, the fingerprints of all members' certificates. Alternatively, an
- * {@link SSLContext} provides both.
+ * trusts or, without an authority, the fingerprints of the certificates that it trusts.
+ * Alternatively, an {@link SSLContext} provides both.
  *
  * <p>A certificate identifies its owner by its subject alternative names:
  *
@@ -45,24 +45,24 @@ import javax.net.ssl.SSLContext;
  * </ul>
  *
  * <p>The wildcard counts only as the whole id: there is none for groups, for parts of ids, or in
- * DNS names. A process with several groups needs a name for each. A thousand short names take 24
- * KiB, and the JDK refuses certificates above 32 KiB unless {@code jdk.tls.maxHandshakeMessageSize}
- * allows more. An extended key usage, if present, must contain {@code serverAuth} and {@code
- * clientAuth}.
+ * DNS names. A process with several groups needs a URI for each group, unless it uses DNS names. A
+ * thousand short names take 24 KiB, and the JDK refuses certificates above 32 KiB unless {@code
+ * jdk.tls.maxHandshakeMessageSize} allows more. If a member's certificate has an extended key
+ * usage, that usage must allow both {@code serverAuth} and {@code clientAuth}.
  *
  * <p>A chain expires with its earliest certificate, which may be an intermediate. The JDK does not
  * check the dates of trusted authorities, so an authority is trusted until you remove it. With
- * pins, only the expiry of the member's own certificate counts.
+ * pins, only the dates of the pinned certificate count, and not those of its issuers.
  *
  * <p>A private key in PEM must be PKCS#8 without a passphrase. A PEM block is skipped if {@code #},
  * {@code ;} or {@code //} stands before its {@code BEGIN} line. A file is refused if other text
  * stands there, if a block is inside a comment of C or XML, or if only the later lines of a block
  * are commented out.
  *
- * <p>The files are checked for changes when a connection is made, at most once a second, and
- * changed files apply to that connection and all later connections. Existing connections stay open,
- * so neither a new certificate nor a new authority causes a failover. If the changed files cannot
- * be used, a warning is logged and their previous contents stay in use.
+ * <p>A member checks the files for changes when a connection is made, at most once a second. New
+ * connections use the changed files as soon as the member has read them. Existing connections keep
+ * working, so neither a new certificate nor a new authority causes a failover. If the changed files
+ * cannot be used, the member logs a warning and keeps using their previous contents.
  *
  * <p>Only TLS 1.3 is enabled unless {@link Builder#allowTls12} is called. Certificate revocation
  * lists are not checked.
@@ -128,7 +128,8 @@ public final class SocketTls {
     private Builder() {}
 
     /**
-     * Sets the certificate and its private key from PEM files.
+     * Sets the certificate and its private key from PEM files. Replaces the certificate of an
+     * earlier call of this method or of {@link #keyStore}.
      *
      * @param chain a file with the certificate first, followed by the certificates of its issuers;
      *     the trusted authority's own certificate is optional; not null
@@ -147,6 +148,7 @@ public final class SocketTls {
 
     /**
      * Sets the certificate and its private key from a PKCS12 key store with exactly one key.
+     * Replaces the certificate of an earlier call of this method or of {@link #certificate}.
      *
      * @param file the key store, for example from {@code keytool}; not null
      * @param password the password of the file and of the key; copied, and kept for reloading the
@@ -248,7 +250,9 @@ public final class SocketTls {
      * @return the settings; never null
      * @throws IOException if a file cannot be read, or its contents cannot be used; the message
      *     says what to do
-     * @throws IllegalArgumentException if something is missing, or was given in two ways
+     * @throws IllegalArgumentException if the certificate or the trusted certificates are missing,
+     *     if both an authority and pins are given, or if an {@link SSLContext} is given together
+     *     with a certificate, an authority or a pin
      */
     public SocketTls build() throws IOException {
       if (context.isPresent() == keys.isPresent()) {

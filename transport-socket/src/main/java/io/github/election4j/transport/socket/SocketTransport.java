@@ -40,24 +40,27 @@ import java.util.concurrent.TimeoutException;
 /**
  * Carries the messages of an election over TCP; its name is {@code socket}. Addresses are {@code
  * HOST:PORT} or {@code [IPV6]:PORT}. A host name is resolved for each new connection, but the JDK
- * caches results for 30 s, so a member that restarts at a new address is unreachable for that long.
- * If members can change their addresses, set the security properties {@code
+ * caches results for 30 s, so a member that restarts at a new address is unreachable for up to that
+ * long. If members can change their addresses, set the security properties {@code
  * networkaddress.cache.ttl} and {@code networkaddress.cache.negative.ttl} to 1 before the first
  * look-up, as the {@code election} command does.
  *
- * <p>Each member keeps one connection to each of its peers, so that they all notice at once when a
- * process ends. One thread, {@code election-socket-ID}, serves all connections. Only requests that
- * may block, such as admin commands, and name lookups get threads of their own.
+ * <p>A member keeps its connections open, so that it notices at once when a connected process ends.
+ * One thread, {@code election-socket-ID}, serves all connections of a port. Work that may block or
+ * take long runs on other threads, for example admin commands, name lookups and the slow parts of
+ * TLS handshakes.
  *
  * <p>Without {@link Builder#tls} nothing is encrypted and no peer is authenticated, so use the
- * transport without TLS only in a network where only members and operators can connect. No system
- * property or variable switches TLS on, because a misspelt name would silently leave TLS off. To
- * enable TLS through {@linkplain #withProperties properties}, give both a certificate and the
- * trusted authorities or pins; giving only one of the two is an error.
+ * transport without TLS only in a network where only members and operators can connect. The
+ * transport itself takes no TLS setting from system properties or environment variables, because a
+ * misspelt name would silently leave TLS off. To enable TLS through {@linkplain #withProperties
+ * properties}, give both a certificate and the trusted authorities or pins; giving only one of the
+ * two is an error.
  *
- * <p>The connections, requests and bytes that this process holds on behalf of peers are limited to
- * less than half of the heap in total, and a share of these resources is reserved for members.
- * Anything that exceeds a limit is refused at once, logged and counted in {@link #statistics()}.
+ * <p>Each port limits the connections, requests and bytes that it holds on behalf of peers, and
+ * reserves a share of these resources for members. Without TLS, the default limits keep the memory
+ * of one port below half of any heap of 32 MB or more. When a limit is exceeded, a request is
+ * refused or a connection is closed, which is logged and counted in {@link #statistics()}.
  *
  * <p>An instance may open any number of transports. It is immutable except for its counters; all
  * methods may be called from any thread.
@@ -161,10 +164,12 @@ public final class SocketTransport implements TransportProvider {
 
   /**
    * Reads {@code tls-cert}, {@code tls-key}, {@code tls-password}, {@code tls-ca} and {@code
-   * tls-pin}, and the files that these keys refer to. Blocks.
+   * tls-pin}, and the files that these keys refer to. With {@code tls-password}, {@code tls-cert}
+   * is a PKCS12 key store, and {@code tls-key} is ignored. Blocks.
    *
    * @param properties receives the errors, which the caller must check; not null
-   * @return empty if none of the keys is given, and after an error
+   * @return empty if none of the keys is given, or if an error has prevented the creation of the
+   *     settings
    */
   public static Optional<SocketTls> tls(PropertySource properties) {
     return new TlsProperties(properties).read();
@@ -185,7 +190,9 @@ public final class SocketTransport implements TransportProvider {
   }
 
   /**
-   * Returns the connection and request counts of all transports that this instance has opened.
+   * Returns the connection and request counts of all transports that this instance has opened. If
+   * several instances share a port, the instance that opened the port counts what that port
+   * rejects.
    *
    * @return the counts; never null
    */
@@ -224,8 +231,8 @@ public final class SocketTransport implements TransportProvider {
    * @param group the name of the cluster; not null
    * @param request the request to send; not null
    * @param timeout how long to wait in total, the handshake included; positive
-   * @param tls TLS settings with an operator's certificate, which admin commands require, or with
-   *     the certificate of any member; not null
+   * @param tls TLS settings with the certificate of an operator or of a member; see {@link
+   *     SocketTls} for what each certificate permits; not null
    * @return the reply; never null
    * @throws IOException if no reply came, another peer is at the address, or the TLS files cannot
    *     be used
@@ -250,10 +257,10 @@ public final class SocketTransport implements TransportProvider {
    * in parallel, and again every 100 ms, until a member reports that it is the active leader.
    * Blocks.
    *
-   * <p>Members do not reveal addresses to remote callers, so the leader is found only if it is
-   * among the given members. The result may be out of date immediately, and without TLS it is not
-   * authenticated, so a member that receives a request must itself check that it is the leader.
-   * Each call makes new connections, so keep the result until a request fails.
+   * <p>The leader is found only if it is among the given members. The result may be out of date
+   * immediately, and without TLS it is not authenticated, so a member that receives a request must
+   * itself check that it is the leader. Each call makes new connections, so keep the result until a
+   * request fails.
    *
    * @param group the name of the cluster; not null
    * @param members all members that may lead; not null
@@ -305,7 +312,7 @@ public final class SocketTransport implements TransportProvider {
    * @throws TimeoutException if no leader was found in time; the message contains each replica's
    *     last answer
    * @throws InterruptedException if the calling thread is interrupted
-   * @throws IllegalArgumentException if {@code replicas} is neither a name nor a list of addresses
+   * @throws IllegalArgumentException if {@code replicas} is malformed
    * @since 0.1
    */
   public static Leader findLeader(String group, String replicas, Duration timeout)
@@ -327,7 +334,7 @@ public final class SocketTransport implements TransportProvider {
    * @throws TimeoutException if no leader was found in time; the message contains each replica's
    *     last answer
    * @throws InterruptedException if the calling thread is interrupted
-   * @throws IllegalArgumentException if {@code replicas} is neither a name nor a list of addresses
+   * @throws IllegalArgumentException if {@code replicas} is malformed
    * @since 0.1
    */
   public static Leader findLeader(String group, String replicas, Duration timeout, SocketTls tls)
@@ -369,8 +376,9 @@ public final class SocketTransport implements TransportProvider {
    * The connection and request counts of a {@link SocketTransport}.
    *
    * @param accepted incoming connections that completed the handshake
-   * @param turnedAway connections that were closed because of a missing hello, a different group or
-   *     version, a malformed or oversized frame, or a connection limit
+   * @param turnedAway connections that were closed because their handshake was refused or too slow,
+   *     because a frame was malformed or oversized, or because a limit was exceeded. Closing an
+   *     idle connection does not count
    * @param refusedRequests requests that were refused because too many were in progress, or too
    *     many bytes were queued
    * @since 0.1
@@ -416,8 +424,9 @@ public final class SocketTransport implements TransportProvider {
 
     /**
      * Sets the maximum number of incoming connections that have completed the handshake; default
-     * 512. Clients that are not members of the configuration may use a quarter of these connections
-     * in total, and an eighth from any one host. The rest is reserved for members.
+     * 512. Operators, and callers that the transport does not recognize as members, may use a
+     * quarter of these connections in total, and an eighth from any one host. The rest is reserved
+     * for members.
      *
      * @param connections the limit, at least 1
      * @return this builder
@@ -476,9 +485,14 @@ public final class SocketTransport implements TransportProvider {
 
     /**
      * Sets the shortest and longest pause between attempts to connect to an unreachable peer;
-     * defaults 20 ms and 500 ms. Each pause is twice the previous pause, minus a random jitter.
+     * defaults 20 ms and 500 ms. The pause doubles after each failed attempt, up to the longest
+     * pause, and a random jitter shortens it by up to a half.
      *
-     * <p>Within the shortest pause after a failure, a call fails immediately; a later call makes
+     * <p><b>Keep both pauses at half a second or less.</b> A member that has lost its disk waits
+     * only a few seconds for a call from its cluster, and may then form a second cluster, so that
+     * two leaders are active.
+     *
+     * <p>For up to the shortest pause after a failure, a call fails immediately; a later call makes
      * its own attempt. If several elections share a port and attempts to connect to an address fail
      * immediately, one election retries the address on behalf of all. A member that is absent from
      * a running process is retried after the longest pause, and announces itself when it starts.

@@ -7,9 +7,9 @@
  * io.github.election4j.transport.socket.SocketTransport} and {@link
  * io.github.election4j.transport.socket.SocketTls}.
  *
- * <p>The members of a process that have the same address, each in its own group, share a port: one
- * listening socket, one event loop, and the limits on connections and memory. Two ports have one
- * connection in each direction, on which every group has a stream.
+ * <p>The members of a process that have the same address and options, each in its own group, share
+ * a port: one listening socket, one event loop, and the limits on connections and memory. Two ports
+ * have one connection in each direction, on which every group has a stream.
  *
  * <h2>Implementation</h2>
  *
@@ -57,9 +57,9 @@
  *   <dd>Calls the logger, and ends when idle.
  * </dl>
  *
- * <p>A thread that sends a message writes it to the socket itself. A heartbeat therefore wakes one
- * thread on the follower, and the reply wakes one thread on the leader. All messages that a thread
- * sends to the same process in one {@link io.github.election4j.spi.Turn} are sent in a single
- * write.
+ * <p>A thread that sends a message normally writes it to the socket itself. A heartbeat therefore
+ * wakes one thread on the follower, and the reply wakes one thread on the leader. The messages that
+ * a thread sends to the same process in one {@link io.github.election4j.spi.Turn} are combined into
+ * few writes, usually one.
  */
 package io.github.election4j.transport.socket;
