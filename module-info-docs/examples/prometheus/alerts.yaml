@@ -43,7 +43,8 @@ groups:
       - alert: ElectionJobOverdue
         expr: time() - max by (job, name) (election_job_next_run_seconds > 0) > 300 unless max by (job, name) (election_job_running_since_seconds) > 0
         for: 1m
-      # The latest run was interrupted or its leader crashed, and no leader has repeated it.
+      # The latest run was interrupted or its leader crashed, and no leader has repeated it. This also fires, until the next
+      # run, if a leader has skipped a tick that may already have run, as after a restart of all replicas.
       - alert: ElectionJobUnfinished
         expr: min by (job, name) (election_job_unfinished) == 1
         for: 10m
