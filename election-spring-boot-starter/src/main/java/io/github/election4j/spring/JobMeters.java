@@ -86,7 +86,7 @@ final class JobMeters {
     Gauge.builder(
             "election.job.unfinished",
             () -> find(name).filter(JobMeters::isUnfinished).isPresent() ? 1 : 0)
-        .description("1 if the latest run was interrupted, or its leader has not reported its end")
+        .description("1 if the latest run was interrupted, or its outcome is unknown")
         .tag(NAME_TAG, name)
         .register(registry);
     return measured;
