@@ -35,7 +35,7 @@
  *       with the configured name, or the only transport found. Unless it is named, {@code inmemory}
  *       is chosen only if there is no other transport, and a warning is logged. If the builder
  *       cannot choose, the error message lists the transports that were found and their locations.
- *       A broken provider does not prevent the other providers from being found.
+ *       A broken transport does not prevent the other transports from being found.
  *   <li>Monitoring plug-ins: any number, or none. Each plug-in monitors every member. The modules
  *       {@code io.github.election4j.jfr} and {@code io.github.election4j.jmx} each provide a
  *       plug-in.
@@ -46,9 +46,9 @@
  *
  * <p>This module, the engine and the transports log to {@link java.lang.System.Logger}s that are
  * named after the modules, such as {@code io.github.election4j.core}. All of the names begin with
- * {@code io.github.election4j}. Failed tasks and jobs are logged at ERROR, and other problems that
- * need an operator at WARNING. INFO has the normal course of events, such as the start, leader
- * changes and admin commands. Details are logged at DEBUG.
+ * {@code io.github.election4j}. Failed tasks and jobs are logged at ERROR, and so are some internal
+ * errors. Other problems that need an operator are logged at WARNING. INFO has the normal course of
+ * events, such as the start, leader changes and admin commands. Details are logged at DEBUG.
  *
  * <p>The library reads no environment variables, and no system properties other than those that
  * configure the JDK's address cache. The exceptions are {@code io.github.election4j.kubernetes},

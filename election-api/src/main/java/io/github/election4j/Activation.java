@@ -17,23 +17,27 @@ package io.github.election4j;
  */
 public enum Activation {
   /**
-   * The new leader becomes active when every commitment to an earlier leader's lease has expired or
-   * has been released. This is the default. At most one member is active at any instant, as long as
-   * all members use this mode and the rate of every clock is within the configured drift. {@link
-   * ElectionBuilder#replicas(String)}, {@link ElectionBuilder#volatileVotes()} and {@link
-   * ElectionBuilder#refusedMeansDead} state further conditions.
+   * The new leader does not become active while a member that voted for it is still committed to
+   * another member's lease. This is the default. Within one cluster, at most one member is active
+   * at any instant, as long as all members use this mode and the rate of every clock is within the
+   * configured drift. {@link ElectionBuilder#replicas(String)}, {@link
+   * ElectionBuilder#volatileVotes()} and {@link ElectionBuilder#refusedMeansDead} state further
+   * conditions. Initial members that have lost their state directories can form a second cluster,
+   * and a mistaken {@linkplain ElectionRecovery recovery} can split a cluster.
    *
-   * <p>After a crash, the new leader waits for up to the lease duration. After a hand-over that
-   * released the lease, it normally does not wait. However, a persistent member that has just
-   * restarted keeps its earlier commitment for one more lease duration. The new leader waits for
-   * that commitment if it is that member or has that member's vote.
+   * <p>After a crash, the new leader waits for up to the previous leader's lease duration, which
+   * may have been {@linkplain ElectionBuilder#stretchUpTo(java.time.Duration) stretched}. After a
+   * hand-over that released the lease, it normally does not wait. However, a persistent member that
+   * has just restarted keeps its earlier commitment for one more lease duration. The new leader
+   * waits for that commitment if it is that member or has that member's vote.
    */
   WHEN_EXCLUSIVE,
   /**
    * The new leader becomes active as soon as it is elected. Each term has at most one leader, and
-   * terms increase. However, an earlier leader that has not yet noticed that it was replaced may be
-   * active at the same time, for at most the length of a lease. Only the term, used as a fencing
-   * token, protects against the earlier leader's writes.
+   * terms increase, within one cluster that does not use {@link ElectionBuilder#volatileVotes()}.
+   * However, an earlier leader that has not yet noticed that it was replaced may be active at the
+   * same time, for at most the length of a lease. Only the term, used as a fencing token, protects
+   * against the earlier leader's writes.
    */
   WHEN_ELECTED
 }

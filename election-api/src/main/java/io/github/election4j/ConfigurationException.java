@@ -56,18 +56,16 @@ public final class ConfigurationException extends ElectionException {
   }
 
   /**
-   * An invalid setting, with its value and the rule that it violates. The text of a rule refers to
-   * other settings in braces, as in {@code {minElectionTimeout}}. A program that presents the
+   * An invalid setting, with its value and the rule that it violates. The text of a rule can refer
+   * to other settings in braces, as in {@code {minElectionTimeout}}. A program that presents the
    * settings under other names, such as command-line options, can substitute those names with
    * {@link #toText}.
    *
-   * @param setting the name of the setting, or of a part such as {@code member id}. The name is
-   *     that of the builder, or the property key if the settings were read from properties; not
-   *     null
+   * @param setting the name of the setting, or of a part such as {@code member id}. If the settings
+   *     were read from properties, a setting that has a property key is named by that key; not null
    * @param value the setting's value as the message shows it, or a description such as {@code
    *     missing}; not null
-   * @param rule what was expected and what to do, with the names of other settings in braces,
-   *     unless the settings were read from properties; not null
+   * @param rule what was expected, or what to do; not null
    * @since 0.1
    */
   public record Fault(String setting, String value, String rule) {
@@ -82,11 +80,11 @@ public final class ConfigurationException extends ElectionException {
     }
 
     /**
-     * Describes the error in one sentence: what was wrong, what was expected, and what to do.
+     * Describes the error on one line, with the setting, its value and the rule.
      *
      * @param nameOf maps a setting's name in the builder to the name that is shown to the user; not
      *     null
-     * @return the sentence
+     * @return the description
      */
     public String toText(UnaryOperator<String> nameOf) {
       return PlainText.line(
@@ -99,7 +97,7 @@ public final class ConfigurationException extends ElectionException {
           .replaceAll(other -> Matcher.quoteReplacement(nameOf.apply(other.group(1))));
     }
 
-    /** Describes the error in one sentence, without substituting any names. */
+    /** Describes the error on one line, without substituting any names. */
     @Override
     public String toString() {
       return toText(UnaryOperator.identity());

@@ -16,11 +16,11 @@ import java.util.Map;
 
 /**
  * A member's counters since it started, as part of {@link ElectionStatus}. The counters start again
- * at 0 when the member restarts. Three values can also decrease while the member runs, so export
- * them as gauges: {@link Absence#now()}, {@link Writes#mean()} and {@link Events#waiting()}.
- * Counters that are broken down by kind are maps, which have no entry for a kind that has not
- * occurred. Related counters may be read at slightly different moments. Immutable; no component is
- * null.
+ * at 0 when the member restarts. Apart from the {@linkplain Messages#transport() transport's
+ * counters}, three values can decrease while the member runs, so export them as gauges: {@link
+ * Absence#now()}, {@link Writes#mean()} and {@link Events#waiting()}. A map whose keys are enum
+ * constants has no entry for a constant that has not occurred. Related counters may be read at
+ * slightly different moments. Immutable; no component is null.
  *
  * <p>No components will be added to these records. Further counters are in {@link NamedCounters}.
  *
@@ -92,8 +92,8 @@ public record ElectionCounters(
    */
   public enum Defeat {
     /**
-     * The candidate did not receive enough votes in time, because the vote was split or too few
-     * voters were reachable.
+     * The candidate did not receive enough votes in time, for example because the vote was split,
+     * or because voters were unreachable or had slow disks.
      */
     TIMED_OUT,
     /** So many voters refused the vote request that the candidate could not win. */
@@ -154,8 +154,8 @@ public record ElectionCounters(
    */
   public enum Gain {
     /**
-     * There was no leader: the previous leader had stopped sending heartbeats, or this member is
-     * the first leader.
+     * This member won an election that was not part of a hand-over, for example as the first
+     * leader, or because the previous leader had stopped sending heartbeats.
      */
     NO_LEADER,
     /** The previous leader handed the leadership over to this member. */
@@ -174,11 +174,17 @@ public record ElectionCounters(
      * ineligible, and removal from the cluster.
      */
     HANDED_OVER,
-    /** The lease expired, because no quorum responded in time to renew it. */
+    /**
+     * The lease expired before it was renewed, for example because no quorum responded in time, or
+     * because this process paused.
+     */
     LEASE_ENDED,
-    /** Another member started a higher term. */
+    /**
+     * Another member started a higher term, or this member found that its configuration was out of
+     * date.
+     */
     OVERTAKEN,
-    /** {@link Election#reset} was called. */
+    /** The member was reset, by {@link Election#reset} or by an admin command. */
     RESET,
     /**
      * The machine was suspended, or its clock was set: its wall clock jumped forward relative to
@@ -196,11 +202,12 @@ public record ElectionCounters(
 
   /**
    * The time during which {@link Election#leader()} was empty while the member was running. A
-   * failover interrupts the leader's work for longer than this time, because a dead leader can be
-   * reported as the leader until an election timeout has passed, and the new leader is reported
+   * failover can interrupt the leader's work for longer than this time, because a dead leader can
+   * be reported as the leader until an election timeout has passed, and the new leader is reported
    * before it is active.
    *
-   * @param now the length of the current period without a known leader; zero if a leader is known
+   * @param now the length of the current period without a known leader; zero if a leader is known,
+   *     or if the member has stopped
    * @param longest the longest period without a known leader, including the current period
    * @param total the sum of all periods without a known leader
    * @since 0.1
@@ -217,7 +224,12 @@ public record ElectionCounters(
 
   /**
    * Counts the heartbeats that this member sent as the leader, normally one to each other member
-   * per heartbeat interval. Each heartbeat has been answered, has failed, or is still in flight.
+   * per heartbeat interval. Each counted heartbeat has been answered, has failed, or is still in
+   * flight.
+   *
+   * <p>In a steady cluster, the socket transport repeats the heartbeats on the leader's behalf. A
+   * repeated heartbeat is counted only if it is accepted, so the first heartbeats that a failing
+   * member misses may not appear in {@code sent} or {@code failed}.
    *
    * @param sent the number of heartbeats sent
    * @param answered the number of heartbeats that were answered, whether accepted or refused
@@ -270,25 +282,32 @@ public record ElectionCounters(
   public enum Refusal {
     /** The sender id in the message does not match the peer at the other end of the connection. */
     OTHER_SPEAKER,
-    /** The configuration does not contain the sender. */
+    /** The configuration does not contain the sender, or the sender uses this member's own id. */
     NO_MEMBER,
     /**
      * The sender's state directory is not the directory that the cluster has recorded for that
-     * member, for example because the disk was wiped.
+     * member, for example because the disk was wiped. A replica that has restarted can be refused
+     * for the same reason until the cluster has recorded its new process.
      */
     OTHER_DISK,
     /**
-     * The message comes from an old process: a newer process with the same member id is already
-     * known.
+     * The sender appears to have started earlier than another known process with the same member
+     * id. For example, the message comes from an old process, or the sender's state directory was
+     * restored from a backup.
      */
     EARLIER_START,
-    /**
-     * The sender is a second process: an older process with the same member id is still running.
-     */
+    /** The sender is a second process: another process with the same member id is still running. */
     SECOND_PROCESS,
-    /** The sender has a different list of initial members. */
+    /**
+     * The sender has a different list of initial members, or belongs to another cluster of
+     * replicas.
+     */
     OTHER_FOUNDERS,
-    /** The message contains values that a correct member would never send. */
+    /**
+     * The message contains values that this member does not accept, for example a term from another
+     * {@linkplain ElectionRecovery#LAST_ERA era}, or a lease duration far above this member's own
+     * limit.
+     */
     IMPLAUSIBLE,
     /** The heartbeat was a duplicate, or arrived after a newer heartbeat. */
     ALREADY_HEARD
@@ -299,7 +318,7 @@ public record ElectionCounters(
    * a vote, so slow writes delay elections. With a state directory, each write includes an fsync. A
    * member that keeps its vote in memory also counts its writes.
    *
-   * @param count the number of finished writes
+   * @param count the number of successful writes
    * @param mean the average duration of a write; zero if there were no writes
    * @param worst the longest duration of a write; zero if there were no writes
    * @since 0.1
@@ -317,8 +336,8 @@ public record ElectionCounters(
    * Counts the events that are queued for listeners, and the events that were dropped.
    *
    * @param waiting how many events are queued for the slowest listener
-   * @param leftOut how many events were dropped because a listener was too slow: see {@link
-   *     ElectionEvent.EventsLeftOut}
+   * @param leftOut how many events were dropped because a listener was too slow, summed over all
+   *     listeners: see {@link ElectionEvent.EventsLeftOut}
    * @since 0.1
    */
   public record Events(int waiting, long leftOut) {}

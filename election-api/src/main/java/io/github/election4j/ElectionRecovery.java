@@ -37,10 +37,12 @@ import java.util.Set;
  * is later created again from nothing has lower tokens than the recovered cluster, even with {@link
  * ElectionBuilder#firstTermFromClock}.
  *
- * <p>When the recovered cluster starts with the default {@link Activation}, its leader does not
- * become active until the lost cluster's longest lease has expired. Regardless of {@code
- * longestLease}, that lease is assumed to last at least 2 s, because the default lease can
- * {@linkplain ElectionBuilder#stretchUpTo(Duration) grow} to that length.
+ * <p><b>Do not start the new members until the lost cluster's longest lease has passed since its
+ * members stopped.</b> With the default {@link Activation}, a leader waits for that lease only if
+ * it is a recovered member or has the vote of one. New members that form a majority by themselves
+ * can elect a leader that does not wait. Regardless of {@code longestLease}, the lease is assumed
+ * to last at least 2 s, because the default lease can {@linkplain
+ * ElectionBuilder#stretchUpTo(Duration) grow} to that length.
  *
  * @since 0.1
  */
@@ -68,8 +70,7 @@ public final class ElectionRecovery {
    * @throws ConfigurationException if the members violate the {@link MembershipRules}, or another
    *     argument is out of range; the exception lists all errors, and nothing was changed
    * @throws ElectionException if the directory is in use, does not contain a vote record, holds
-   *     several groups, belongs to a member that is not in the list, or cannot be read or written;
-   *     the message says what to do
+   *     several groups, belongs to a member that is not in the list, or cannot be read or written
    */
   public static io.github.election4j.Recovered replaceMembers(
       Path stateDirectory, List<Member> members, Duration longestLease) {
@@ -79,8 +80,8 @@ public final class ElectionRecovery {
   /**
    * Replaces the members in a state directory whose vote record is incorrect, because the record's
    * term, lease duration or members never existed in the cluster. Only the identity of the
-   * directory's owner is read from the record, so you must supply everything else. Blocks for disk
-   * I/O.
+   * directory's owner and the name of the group are kept, so you must supply everything else.
+   * Blocks for disk I/O.
    *
    * @param stateDirectory the state directory of a member that is not running; not null
    * @param members the new members; the list must include the member that owns the directory; not
@@ -95,8 +96,7 @@ public final class ElectionRecovery {
    * @throws ConfigurationException if the members violate the {@link MembershipRules}, or another
    *     argument is out of range; the exception lists all errors, and nothing was changed
    * @throws ElectionException if the directory is in use, does not contain a vote record, holds
-   *     several groups, belongs to a member that is not in the list, or cannot be read or written;
-   *     the message says what to do
+   *     several groups, belongs to a member that is not in the list, or cannot be read or written
    */
   public static io.github.election4j.Recovered replaceMembersInEra(
       Path stateDirectory, List<Member> members, Duration longestLease, int era) {
@@ -120,7 +120,7 @@ public final class ElectionRecovery {
    * @throws ConfigurationException if the members violate the {@link MembershipRules}, or another
    *     argument is out of range; the exception lists all errors, and nothing was changed
    * @throws ElectionException if the directory has no record of a group, is in use, belongs to a
-   *     member that is not in the list, or cannot be read or written; the message says what to do
+   *     member that is not in the list, or cannot be read or written
    */
   public static List<io.github.election4j.Recovered> replaceMembersOfGroups(
       Path stateDirectory,

@@ -89,12 +89,12 @@ public record Member(String id, String address, int priority, boolean voter) {
   /**
    * Assigns priorities to the members of one group, so that the leaders of many groups are spread
    * over the members. The order depends only on the group name and the member ids, so every member
-   * computes the same priorities. The members are ordered by a hash. With hundreds of groups, each
-   * member leads about the same number of groups, and the groups of a failed member are spread over
-   * all other members. With few groups the distribution is uneven, for example, three members may
-   * lead 6, 5 and 1 of twelve groups; use {@link #rankedEvenly} for an even distribution. Also set
-   * {@link ElectionBuilder#yieldAfter}, or else a member that starts after the others does not take
-   * over groups that already have a leader.
+   * computes the same priorities. The members are ordered by a hash. With hundreds of groups, the
+   * members that can lead are each preferred in about the same number of groups, and the groups of
+   * a failed member are spread over the others. With few groups the distribution is uneven, for
+   * example, three members may lead 6, 5 and 1 of twelve groups; use {@link #rankedEvenly} for an
+   * even distribution. Also set {@link ElectionBuilder#yieldAfter}, or else a member that starts
+   * after the others does not take over groups that already have a leader.
    *
    * <pre>{@code
    * for (String shard : shards) {

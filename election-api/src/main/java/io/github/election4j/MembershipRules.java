@@ -26,7 +26,8 @@ import java.util.function.Function;
  * <ul>
  *   <li>Each id has 1 to 128 of the characters {@code A-Z a-z 0-9 . _ : -}, and begins with a
  *       letter or a digit.
- *   <li>Each address has 1 to 512 bytes in UTF-8, is not blank, and contains no control characters.
+ *   <li>Each address has 1 to 512 bytes in UTF-8, is not blank, and contains no control characters,
+ *       nor other unprintable characters such as a zero-width space.
  *   <li>Each priority is 0 to 1,000,000.
  *   <li>No two members have the same id or the same address.
  *   <li>There are at most 255 members.
@@ -53,7 +54,7 @@ public final class MembershipRules {
   }
 
   /**
-   * Returns all errors in a list of members, without checking the format of their addresses.
+   * Returns the errors in a list of members, without checking the format of their addresses.
    *
    * @param members all members of a cluster, in any order
    * @param minimumQuorum the smallest number of voters that may elect a leader
@@ -64,7 +65,7 @@ public final class MembershipRules {
   }
 
   /**
-   * Returns all errors in a list of members, including errors in the members' addresses.
+   * Returns the errors in a list of members, including errors in the members' addresses.
    *
    * @param members all members of a cluster, in any order
    * @param minimumQuorum the smallest number of voters that may elect a leader

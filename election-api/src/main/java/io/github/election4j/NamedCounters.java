@@ -124,9 +124,9 @@ public final class NamedCounters {
 
   /**
    * Returns the counters under the names used by {@code election status --json}, such as {@code
-   * heartbeats-sent} and {@code elections-lost-timed-out}. A counter that is broken down by kind
-   * has entries only for the kinds that have occurred. A transport counter is omitted if its value
-   * is negative, or if its name is invalid or already in use.
+   * heartbeats-sent} and {@code elections-lost-timed-out}. A counter that {@link ElectionCounters}
+   * breaks down by an enum has entries only for the constants that have occurred. A transport
+   * counter is omitted if its value is negative, or if its name is invalid or already in use.
    *
    * @return an unmodifiable map in display order; a value whose name ends in {@code -micros} is a
    *     duration in microseconds, and one whose name ends in {@code -millis} is in milliseconds

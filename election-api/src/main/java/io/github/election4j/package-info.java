@@ -33,7 +33,8 @@
  *   <li>{@link Election#whileLeader(LeadershipTask, OnFailure) whileLeader(task, onFailure)} runs a
  *       task whenever this member leads.
  *   <li>{@link Election#runJobIfLeader runJobIfLeader(name, job)} runs a job now if this member
- *       leads. A hand-over waits for the job, for at most the task grace period.
+ *       leads. A hand-over waits for the job, for at most the {@linkplain ElectionBuilder#taskGrace
+ *       task grace period}.
  *   <li>{@link Election#isLeader isLeader()} returns whether this member leads at this moment.
  *   <li>{@link Election#health health()} returns this member's liveness and readiness, for probes.
  *   <li>{@link Election#close close()} hands over the leadership and stops this member.
@@ -46,9 +47,9 @@
  *
  * <dl>
  *   <dt>Member, replica
- *   <dd>Each process runs one member of the group. A replica, as in the program above, is a member
- *       that needs no configured id and no disk. {@link Election#builder(String)} configures a
- *       persistent member, which has both.
+ *   <dd>A member is one participant in a group's election, typically one for each process. A
+ *       replica, as in the program above, is a member that needs no configured id and no disk. A
+ *       persistent member has both, and is configured with {@link Election#builder(String)}.
  *   <dt>Voter, witness, observer
  *   <dd>A voter takes part in elections. A witness is a voter that never leads. An observer is a
  *       member without a vote.
@@ -71,9 +72,10 @@
  *
  * <h2>Conventions</h2>
  *
- * <p>Unless a method says otherwise, no argument or result is null. A null argument causes a {@link
- * java.lang.NullPointerException}, whose message is usually the name of the parameter. Records are
- * immutable, and all types except the builder are thread-safe.
+ * <p>Unless a method says otherwise, no argument or result is null. A method rejects a null
+ * argument with a {@link java.lang.NullPointerException}, whose message is usually the name of the
+ * parameter. Some constructors do not check their arguments. The records that the library returns
+ * are immutable, and all types except the builder are thread-safe.
  *
  * <h2>Syntax of properties</h2>
  *
@@ -81,19 +83,20 @@
  * String)} reads.
  *
  * <p><b>Spelling.</b> Case, hyphens, dots and underscores are ignored in keys and in the prefix.
- * The name of the corresponding builder method is accepted in place of a key, such as {@code
- * heartbeatInterval} for {@code heartbeat}. The methods {@code volatileVotes}, {@code voteStore},
- * {@code listener}, {@code engine} and {@code settings} have no key. It is an error if two
- * spellings of the same key have different values. Words such as {@code WIDE} are case-insensitive,
- * and boolean settings are {@code true} or {@code false}. The environment variables that Kubernetes
- * sets for a service, such as {@code ELECTION_PORT}, are skipped.
+ * However, a key must be set off from the prefix, as in {@code election.id}, {@code ELECTION_ID} or
+ * {@code electionId}. The name of the corresponding builder method is accepted in place of a key,
+ * such as {@code heartbeatInterval} for {@code heartbeat}. The methods {@code volatileVotes},
+ * {@code voteStore}, {@code listener}, {@code engine} and {@code settings} have no key. It is an
+ * error if two spellings of the same key have different values. Words such as {@code WIDE} are
+ * case-insensitive, and boolean settings are {@code true} or {@code false}. The environment
+ * variables that Kubernetes sets for a service, such as {@code ELECTION_PORT}, are skipped.
  *
  * <p><b>Lists.</b> Write {@code member}, {@code replicas} and {@code tls-pin} as one value, as a
  * YAML list, or with the indexed keys {@code member[0]}, {@code member[1]} and so on. Within a
  * single value, commas separate the entries, and a list with several entries may end with a comma.
  * Spaces or line breaks also separate entries that end with a port, and fingerprints. Quotes or
- * square brackets may enclose the list, and quotes may enclose each entry. A semicolon after a
- * port, an empty entry and an unpaired quote are refused.
+ * square brackets may enclose the list, and quotes may enclose each entry. With the socket
+ * transport, a semicolon after a port, an empty entry and an unpaired quote are refused.
  *
  * <p>A list of initial members or of replicas is also refused if it looks truncated, because a
  * member whose list contains only that member would form a cluster of its own. A list looks
@@ -105,6 +108,7 @@
  *
  * <p><b>Comments and paths.</b> A comment that follows a value after a space is refused. A path is
  * also refused if it contains a semicolon, or looks as if it had an unexpanded placeholder, as
- * {@code /var/lib/%i} does. These checks do not apply to a path that already exists.
+ * {@code /var/lib/%i} does. A path that already exists is exempt from these checks, except that
+ * some placeholders, such as {@code ${HOME}}, are refused even then.
  */
 package io.github.election4j;
