@@ -55,15 +55,15 @@ import java.util.function.Supplier;
  *
  * <p><b>Elected and active.</b> The member that wins an election is the leader: {@link #leader()},
  * {@link #awaitLeader} and {@link ElectionEvent.LeaderElected} refer to the elected leader. The
- * leader does not start its work until it is <em>active</em>, that is, until no other member can be
- * active. {@link #isLeader()}, {@link Leadership#isValid()}, tasks and {@link
- * ElectionEvent.LeadershipGained} refer to the active leader. {@link Activation} determines when an
- * elected member becomes active.
+ * leader does not start its work until it is <em>active</em>. By default, it first waits until the
+ * previous leader's lease has expired or has been released. {@link #isLeader()}, {@link
+ * Leadership#isValid()}, tasks and {@link ElectionEvent.LeadershipGained} refer to the active
+ * leader. {@link Activation} determines when an elected member becomes active.
  *
- * <p><b>Threads.</b> All methods are thread-safe, and may be called from tasks and listeners.
- * Blocking methods are documented as such. Those that declare {@link InterruptedException} can be
- * interrupted, and those that take a {@code timeout} do not wait if it is zero or negative. The
- * library holds no lock while a task or a listener runs.
+ * <p><b>Threads.</b> All methods are thread-safe, and may be called from tasks and listeners. The
+ * methods that declare {@link InterruptedException} can be interrupted, and those that take a
+ * {@code timeout} do not wait if it is zero or negative. The library holds no lock while a task or
+ * a listener runs.
  *
  * <p><b>Limit.</b> A process can have at most 65,535 open {@code Election} instances. An attempt to
  * start more throws {@link ElectionException}. An instance counts toward the limit until it is
@@ -72,15 +72,15 @@ import java.util.function.Supplier;
  * <p><b>Null.</b> No argument may be null. The methods that are not deprecated reject a null
  * argument with a {@link NullPointerException} that names the parameter. No method returns null.
  *
- * <p><b>After {@link #close()}, or after a failure</b> ({@link Role#FAILED}), {@link #isLeader()}
- * is false, {@link #leader()} is empty, and {@link #status()} and {@link #health()} report why the
- * member stopped. The other methods that report this member's state, such as {@link #jobs()}, also
- * keep working. {@link #runJobIfLeader} returns false, {@link #eligible} has no effect, and {@link
- * #awaitStop()} does not wait. The methods that register code, wait for a leader, or change the
- * leader or the members throw {@link IllegalStateException}, which includes the reason if the
- * member has failed. A call that is still waiting for a leader or for a change of members when the
- * member stops throws the same exception. Close a failed member too, because it keeps its address
- * until then.
+ * <p><b>Once the member has stopped,</b> through {@link #close()} or a failure ({@link
+ * Role#FAILED}), {@link #isLeader()} is false, {@link #leader()} is empty, and {@link #status()}
+ * and {@link #health()} report why the member stopped. The other methods that report this member's
+ * state, such as {@link #jobs()}, also keep working. {@link #runJobIfLeader} returns false, {@link
+ * #eligible} has no effect, and {@link #awaitStop()} does not wait. The methods that register code,
+ * wait for a leader, or change the leader or the members throw {@link IllegalStateException}, which
+ * includes the reason if the member has failed. A call that is still waiting for a leader or for a
+ * change of members ends when the member stops. Close a failed member too, because it keeps its
+ * address until then.
  *
  * <p><b>Default methods.</b> The engine in the current version of {@code election-core} supports
  * all methods. With an engine that does not override the default methods, {@link
@@ -116,10 +116,11 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns a builder that is configured from the entries of a map whose keys begin with the given
-   * prefix. An unknown key with that prefix is an error, apart from the environment variables that
-   * Kubernetes and {@code election run} set. The manual lists the keys in {@code settings.md}. The
-   * options file of {@code election run} shares most of them, but refuses other spellings, such as
-   * {@code members}, and the library's own keys, such as {@code task-grace}.
+   * prefix. {@link ElectionBuilder#start()} reports unknown keys with that prefix as errors. A few
+   * keys are skipped instead, such as the environment variables that Kubernetes and {@code election
+   * run} set. The manual lists the keys in {@code settings.md}. The options file of {@code election
+   * run} shares most of them, but refuses other spellings, such as {@code members}, and the
+   * library's own keys, such as {@code task-grace}.
    *
    * {@snippet :
    * Election fromVariables = Election.builderFrom(System.getenv(), "election").start();      // ELECTION_ID
@@ -137,10 +138,10 @@ public interface Election extends AutoCloseable {
    * </ul>
    *
    * <p>You can use the builder's methods to change or add settings afterwards. However, {@link
-   * ElectionBuilder#member(Member) member} adds to the members of the key {@code member}, and a
-   * second vote store beside the key {@code state} is an error. {@link ElectionBuilder#start()}
-   * reads the transport's keys, such as {@code bind} and {@code tls-cert}, and reports the errors
-   * together, with their keys.
+   * ElectionBuilder#member(Member) member} adds to the members of the key {@code member}, a second
+   * vote store beside the key {@code state} is an error, and a value that cannot be read remains an
+   * error. {@code start()} applies the transport's keys, such as {@code bind} and {@code tls-cert},
+   * even to a transport that you have set. It reports the errors together, with their keys.
    *
    * <p>The {@linkplain io.github.election4j package documentation} describes the rules for key
    * spelling, lists, comments and paths. In a properties file, do not repeat a key, because {@link
@@ -148,7 +149,7 @@ public interface Election extends AutoCloseable {
    *
    * @param properties the settings, for example {@link java.util.Properties} or the environment;
    *     the map is copied. A value may be a list, a nested map, or any other object, which is read
-   *     with {@code toString()}. A null or blank value is treated as absent
+   *     with {@code toString()}. A setting whose value is null or blank is treated as absent
    * @param prefix the key prefix, such as {@code election}; empty to read all keys
    * @return a new builder
    */
@@ -161,12 +162,12 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns a builder that is configured from a source whose keys cannot be enumerated. This method
-   * looks up the usual spellings of each key and uses the first spelling that has a value. In all
-   * other respects, this method behaves like {@link #builderFrom(Map, String)}. Prefer the map
-   * variant where possible, because <b>this method cannot detect a misspelt key</b>.
+   * looks up the usual spellings of each key, and may not notice that two spellings have different
+   * values. In all other respects, this method behaves like {@link #builderFrom(Map, String)}.
+   * Prefer the map variant where possible, because <b>this method cannot detect a misspelt key</b>.
    *
-   * <p>If a properties file starts with a byte-order mark, this method does not find the file's
-   * first key, because {@link java.util.Properties} keeps the mark in that key.
+   * <p>If a properties file starts with a byte-order mark, this method does not find a key on the
+   * file's first line, because {@link java.util.Properties} keeps the mark in that key.
    *
    * {@snippet :
    * Election election = Election.builderFrom(key -> System.getProperty("election." + key)).start();
@@ -192,25 +193,27 @@ public interface Election extends AutoCloseable {
    *   <li>Different jobs do not wait for each other, and runs under the same name never overlap on
    *       a member, even after the job was closed and registered again.
    *   <li>If a tick passes while no leader is active, or while the previous run is still in
-   *       progress, the job runs late. Several missed ticks result in a single run. If the job is
-   *       new or its schedule has changed, ticks from before this call are not run, except for a
-   *       new job with {@link Schedule#atLeastOnceWithin}.
+   *       progress, the job runs late. Several missed ticks result in a single run. A new job does
+   *       not run ticks from before this call, unless it uses {@link Schedule#atLeastOnceWithin}.
+   *       The manual describes new jobs and changed schedules in {@code jobs.md}.
    *   <li>A hand-over waits for the runs in progress. Meanwhile, this member keeps running the jobs
    *       that are known to be short, and leaves the ticks of the other jobs to the next leader.
    *       Runs are interrupted after nine tenths of the {@linkplain ElectionBuilder#taskGrace task
    *       grace period}, which defaults to 15 s for scheduled jobs.
-   *   <li>If the lease is lost, the run is interrupted immediately. A run that ignores an interrupt
-   *       can overlap the next leader's runs: see {@link ScheduledRun#isValid()}.
-   *   <li>The next leader logs a warning if the run of a tick was interrupted or its process
-   *       crashed. That leader repeats the run only if the schedule uses {@link
-   *       Schedule#atLeastOnceWithin}.
+   *   <li>If the lease is lost, or if a replica hands over because another leader may be active,
+   *       the run is interrupted immediately. A run that ignores an interrupt can overlap the next
+   *       leader's runs: see {@link ScheduledRun#isValid()}.
+   *   <li>The next leader logs a warning if the job's record shows that the latest run was
+   *       interrupted or has not reported its end, as after a crash. That leader repeats the run
+   *       only if the schedule uses {@link Schedule#atLeastOnceWithin}.
    *   <li>If a run {@linkplain ScheduledJob#run fails}, the exception is logged at ERROR and
    *       counted in {@link #tasks()}, and the schedule continues. If the function that computes
-   *       the ticks throws, that function is called again after a delay.
-   *   <li>A run is considered <em>stuck</em> once it has been running for at least 20 s, for longer
-   *       than the job's period, and for five times as long as the longest earlier run that this
-   *       member knows of. The member then logs one warning, and names the job in the detail of
-   *       {@link #health()}, but stays live and ready.
+   *       the ticks throws after the job has been registered, that function is called again after a
+   *       delay.
+   *   <li>The leader considers a run <em>stuck</em> once it has been running for at least 20 s, for
+   *       longer than the job's period, and for five times as long as the longest finished run that
+   *       the leader knows of. The leader then logs one warning, and reports the run in the detail
+   *       of {@link #health()}, but stays live and ready.
    * </ul>
    *
    * <p>The members keep an in-memory record of each job, and {@link #jobs()} returns these records.
@@ -220,19 +223,21 @@ public interface Election extends AutoCloseable {
    * such as a clock that is set back, or a custom transport that cannot carry the records.
    *
    * <p>If a majority of the voters restarts at the same time, the next leader can skip the missed
-   * ticks. It logs a warning, unless all replicas have restarted. Use {@link
-   * ScheduledRun#scheduledTime()} as an idempotency key if a duplicate run would do harm even after
-   * a restart of all members. Members with a state directory also save their records in the
-   * background, so that a finished run is normally remembered after such a restart.
+   * ticks. It logs a warning if it still finds the job's record, but not if all records are lost,
+   * as after a restart of all replicas. Use {@link ScheduledRun#scheduledTime()} as an idempotency
+   * key if a duplicate run would do harm even after a restart of all members. Members with a state
+   * directory also save their records in the background, so that a finished run is normally
+   * remembered after such a restart.
    *
    * @param name identifies the job in the log and in {@link #health()}; 1 to 256 characters, not
    *     blank, and unique among the jobs scheduled on this {@code Election}, which can have up to
-   *     10,000 scheduled jobs
+   *     10,000 scheduled jobs. A transport with a low limit on the message size can require a
+   *     shorter name
    * @param schedule when the job runs
    * @param job the code to execute in each run
-   * @return the registration. Closing the registration cancels the schedule and interrupts a run in
-   *     progress, unless that run closes the registration itself or is a {@linkplain
-   *     #runJobIfLeader manual run}
+   * @return the registration. Closing the registration cancels the schedule on this member and
+   *     interrupts a run in progress, unless that run closes the registration itself or is a
+   *     {@linkplain #runJobIfLeader manual run}
    * @throws IllegalArgumentException if the name is invalid or in use, the schedule is invalid, or
    *     there are too many jobs
    * @throws IllegalStateException if this member is closed or has failed
@@ -253,10 +258,9 @@ public interface Election extends AutoCloseable {
    * ended. Tasks of different registrations run in parallel.
    *
    * <p>When the leadership is lost, {@link Leadership#isValid()} first becomes false, then the task
-   * is interrupted, and finally {@link ElectionEvent.LeadershipLost} is delivered. In a hand-over,
-   * the leader waits up to the task grace period for all tasks to end, and releases the lease as
-   * soon as they have ended. Use {@link #runJobIfLeader} for work that a hand-over should not
-   * interrupt.
+   * is interrupted, and finally {@link ElectionEvent.LeadershipLost} is delivered. In a {@linkplain
+   * #resign hand-over}, the leader waits up to the task grace period for the tasks to end. Use
+   * {@link #runJobIfLeader} for work that a hand-over should not interrupt.
    *
    * <p>If the task returns or throws on its own, the member remains the leader, and the task does
    * not run again in the same term. To recover from exceptions, register the task with a
@@ -305,29 +309,32 @@ public interface Election extends AutoCloseable {
    * }, OnFailure.retry());
    * }
    *
-   * <p><b>During a hand-over,</b> no new job starts, and the next leader waits for the running
-   * jobs. A job that is still running is interrupted after nine tenths of the {@linkplain
-   * ElectionBuilder#taskGrace task grace period}, so choose a grace period that is longer than your
-   * longest job. A job can call {@link Leadership#isHandingOver()} to find out that it should
-   * finish soon. If the job runs inside a task, the task's interrupt is deferred in the same way.
-   * <b>If the lease is lost,</b> even during a hand-over, the job is interrupted immediately. A job
-   * that ignores an interrupt can overlap the next leader's work, so pass {@link Leadership#term()}
-   * to the store as a fencing token.
+   * <p><b>During a hand-over,</b> this method starts no new job, and the next leader waits for the
+   * running jobs. A job that is still running is interrupted after nine tenths of the {@linkplain
+   * ElectionBuilder#taskGrace task grace period}, so choose a grace period that is well above the
+   * duration of your longest job. A job can call {@link Leadership#isHandingOver()} to find out
+   * that it should finish soon. If the job runs inside a task, the task's interrupt is deferred in
+   * the same way. <b>If the lease is lost,</b> even during a hand-over, the job is interrupted
+   * immediately. The same applies if a replica hands over because another leader may be active. A
+   * job that ignores an interrupt can overlap the next leader's work, so pass {@link
+   * Leadership#term()} to the store as a fencing token.
    *
-   * <p>A job counts as <em>interrupted</em> if its thread was interrupted for one of these reasons,
-   * if it ends after the lease has ended, or if {@link Leadership#isValid()} returned false to the
-   * job, in which case the job has presumably stopped early. An interrupted job is not a failure.
-   * It is logged, counted in {@link #runsCutShort()} and reported to the caller with a {@link
-   * JobCutShortException}, and no member repeats it. {@link #isLeader()} also returns false during
-   * a hand-over, but a job that stops for that reason counts as finished. Closing the registration
-   * of an enclosing task interrupts the job immediately, so close the {@code Election} before the
+   * <p>A job counts as <em>interrupted</em> if the library has interrupted its thread, or if it
+   * ends after the lease has ended. So does a job that has presumably stopped early: one to which
+   * {@link Leadership#isValid()} returned false or {@link Leadership#remaining()} returned zero, or
+   * one that throws {@link InterruptedException} during a hand-over. An interrupted job is not a
+   * failure. It is logged, counted in {@link #runsCutShort()} and reported to the caller with a
+   * {@link JobCutShortException}, and no member repeats it. An {@link Error} is a failure even in
+   * an interrupted job. {@link #isLeader()} also returns false during a hand-over, but a job that
+   * stops for that reason counts as finished. If another thread closes the registration of an
+   * enclosing task, the job is interrupted immediately, so close the {@code Election} before the
    * registration.
    *
    * <p><b>If {@code name} is the name of a job that is {@linkplain #schedule scheduled} on this
    * member,</b> the call counts as a manual run of the scheduled job. The call returns false if the
-   * scheduled job is running, or if its tick is due and about to start. Otherwise the manual run
-   * uses the scheduled job's grace period and appears in {@link #jobs()}. A tick that becomes due
-   * during the manual run waits for that run to end, and later ticks do not move. A {@linkplain
+   * scheduled job is running on another thread, or if its tick is due and about to start. Otherwise
+   * the manual run uses the scheduled job's grace period and appears in {@link #jobs()}. A tick
+   * that becomes due during the manual run waits for that run to end. A {@linkplain
    * Schedule#fixedDelay fixed delay} starts again at the end of the manual run.
    *
    * <p>Calls with any other name may run concurrently. A nested call is part of the enclosing job,
@@ -337,13 +344,12 @@ public interface Election extends AutoCloseable {
    * interrupt from another source is preserved, unless it arrives after the library's interrupt.
    * Blocks only while the job runs.
    *
-   * @param name identifies the job in the log; use the same name for every run of the job. After a
-   *     failure, {@link TaskStatus#failing()} is true until a job of that name succeeds or the
-   *     leadership ends
+   * @param name identifies the job in the log; use the same name for every run of the job, because
+   *     {@link TaskStatus#failing()} considers the latest run under each name
    * @param job the job to run on the leader. Begin and commit any transaction inside the job,
    *     because a hand-over does not wait for code that runs after this call
-   * @return true if the job has finished; false if it was not started, which is always the case
-   *     after {@link #close()}
+   * @return true if the job has finished; false if it was not started, for example because this
+   *     member is closed
    * @throws JobCutShortException if the job was interrupted, as defined above
    * @throws Exception if the job fails; the exception is also logged, and counted in {@link
    *     #tasks()}
@@ -355,8 +361,8 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns whether this member is the active leader at this moment. Each call checks the lease
-   * against the monotonic clock. This method is a volatile read that never blocks or throws, even
-   * after {@link #close()}.
+   * against the monotonic clock. This method is lock-free and never blocks or throws, even after
+   * {@link #close()}.
    *
    * <p>The result may be out of date by the time the caller acts on it. Run work that must not
    * happen twice in a {@linkplain #whileLeader task}, and use {@link Leadership#term()} as its
@@ -399,10 +405,11 @@ public interface Election extends AutoCloseable {
    * requests.
    *
    * <p>This method blocks for at most the {@linkplain ElectionBuilder#closeTimeout close timeout}.
-   * A replica whose vote the other members still need may block longer, by up to the duration of
-   * the longest failover, which is 7 s with the default timeouts. Tasks and listeners that are
-   * still running when the time limit expires are logged and abandoned. The tasks have been
-   * interrupted by then, and a listener is interrupted if it runs on a virtual thread.
+   * A replica may block longer, for example while the other members still need its vote. The extra
+   * time is at most the duration of the longest failover, which is 7 s with the default timeouts.
+   * Tasks and listeners that are still running when the time limit expires are logged and
+   * abandoned. The tasks have been interrupted by then, and a listener is interrupted if it runs on
+   * a virtual thread.
    *
    * <p>The method also waits until the shutdown messages have been logged. A blocked logger adds at
    * most 100 ms to the time limit, or 500 ms while the JVM is shutting down, and does not delay the
@@ -411,9 +418,9 @@ public interface Election extends AutoCloseable {
    * <p>This method is idempotent and never throws. A second call waits for the first call, within
    * the same time limit. This method may be called at any time, even while the member is starting
    * or campaigning. When called from a listener, the method does not wait for that listener to
-   * return. When called from a task or a job, the method only begins the close and returns
-   * immediately. The member then stops once that task or job has returned, or its grace period has
-   * expired. If the calling thread is interrupted, the method continues within its time limit and
+   * return. When called from one of this member's tasks or jobs, the method only begins the close
+   * and returns immediately. The hand-over then waits for that task or job, for at most its grace
+   * period. If the calling thread is interrupted, the method continues within its time limit and
    * restores the interrupt status.
    */
   @Override
@@ -453,9 +460,11 @@ public interface Election extends AutoCloseable {
   /**
    * Returns the cluster's scheduled jobs, with their next ticks and their latest runs. This method
    * works on every member, even on a member that has no jobs itself, because the leader sends its
-   * records to all members. The records may be about a second old. A job that is no longer
-   * scheduled on any member is removed no later than one day after the job's next tick was due.
-   * Never blocks or throws, even after {@link #close()}.
+   * records to all members. With a custom transport that cannot carry the records, each member has
+   * only its own records. The records may be about a second old, or older if this member is not in
+   * contact with the leader. A job that is no longer scheduled on any member can stay in the list
+   * for about a day after the job's next tick was due. Never blocks or throws, even after {@link
+   * #close()}.
    *
    * @return the jobs, sorted by name; unmodifiable
    */
@@ -474,14 +483,15 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Adds a listener for all subsequent events. The listener receives the events on its own thread,
-   * one at a time and in the order in which they happened. This method does not block. If a
-   * listener must not miss the first event, add the listener to the {@linkplain
-   * ElectionBuilder#listener builder} instead.
+   * Adds a listener for subsequent events. The listener receives the events on its own thread, one
+   * at a time and in the order in which they happened. A listener that falls far behind misses
+   * events: see {@link ElectionEvent.EventsLeftOut}. This method does not block. If a listener must
+   * not miss the first event, add the listener to the {@linkplain ElectionBuilder#listener builder}
+   * instead.
    *
    * @param listener receives later events
-   * @return the registration. Closing it removes the listener, so that no further event is
-   *     delivered, but does not wait for a delivery in progress
+   * @return the registration. Closing it removes the listener, and does not wait. One event that
+   *     was already on its way can still be delivered
    * @throws IllegalStateException if this member is closed or has failed
    */
   Registration addListener(ElectionListener listener);
@@ -526,8 +536,8 @@ public interface Election extends AutoCloseable {
    * TaskStatus#hanging() hangs}, unless no other member takes over. This method is a volatile read
    * that never blocks or throws.
    *
-   * @return whether this member is eligible, regardless of its priority; false after {@link
-   *     #close()}
+   * @return whether this member is eligible, regardless of its priority and of whether it is a
+   *     voter; false once the member has stopped
    */
   default boolean isEligible() {
     return true;
@@ -537,27 +547,28 @@ public interface Election extends AutoCloseable {
    * Gives up the leadership, hands over to the best successor, and blocks until the next leader is
    * known.
    *
-   * <p>This member first stops being active, interrupts its tasks, and waits for them for at most
-   * the task grace period. This member then releases its lease and asks the best successor to take
-   * over, which takes two messages. Among the eligible voters that have replied promptly, the
-   * successor is the voter with the highest priority. Further criteria, such as the round-trip time
-   * and the order in which the voters joined, decide between equal priorities. If the successor
-   * does not respond, this member asks another member.
+   * <p>This member stops being active, and waits for its tasks and jobs to end. {@link
+   * ElectionBuilder#taskGrace} describes when they are interrupted, and how long the wait can last.
+   * This member then releases its lease and asks the best successor to take over. Among the
+   * eligible voters that have replied promptly and have the current configuration, the successor is
+   * the voter with the highest priority. Further criteria, such as the round-trip time and the
+   * order in which the voters joined, decide between equal priorities. If the successor does not
+   * respond, this member asks another member.
    *
    * <p>If no member can take over, or a task does not end in time, the lease is not released, and
-   * the other members elect a leader once the lease has expired. This member delays its own
+   * the other members elect a leader after the lease has expired. This member delays its own
    * candidacy, so that another member can win that election. If no other member may lead, however,
    * this member becomes the leader again, in a higher term.
    *
-   * <p>A task may call this method, but must then end, because the hand-over waits for the task.
-   * When called from a task, this method does not wait for the next leader. It returns as soon as
-   * this member has stopped being active, and the task is interrupted. The return value is then
-   * this member, as the leader of the term that is ending.
+   * <p>One of this member's tasks or jobs may call this method, but must then end, because the
+   * hand-over waits for it. Such a call does not wait for the next leader. It returns as soon as
+   * this member has stopped being active, and the caller is interrupted as in any other hand-over.
+   * The return value is then this member, as the leader of the term that is ending.
    *
    * @param timeout the maximum time to wait
-   * @return the leader of the next term
-   * @throws NotLeaderException if this member does not lead; the exception identifies the leader,
-   *     if one is known
+   * @return the next leader
+   * @throws NotLeaderException if this member is not the elected leader; the exception identifies
+   *     the leader, if one is known
    * @throws InterruptedException if interrupted before or while waiting; in both cases this member
    *     gives up the leadership nevertheless
    * @throws TimeoutException if no next leader was known in time; this member gives up the
@@ -568,25 +579,25 @@ public interface Election extends AutoCloseable {
 
   /**
    * Gives up the leadership and hands over to the given member, as {@link #resign} does. Blocks. If
-   * it is known in advance that the successor cannot take over, this member remains the leader. If
-   * this member leads and is itself the given successor, the method does nothing and returns this
-   * member as the leader.
+   * it is known in advance that the successor cannot take over, this member remains the leader.
+   * However, this member gives up the leadership if the successor fails during the hand-over, or
+   * failed so recently that this member has not noticed. If this member leads and is itself the
+   * given successor, the method does nothing and returns this member as the leader.
    *
-   * <p>When called from a task, this method returns early, as {@link #resign} does.
+   * <p>When called from a task or a job, this method returns early, as {@link #resign} does.
    *
    * @param successor the id of the next leader: a voter with a priority above 0
    * @param timeout the maximum time to wait
-   * @return the successor, as the leader of the next term, or of the current term if the successor
-   *     is this member
-   * @throws NotLeaderException if this member does not lead; the exception identifies the leader,
-   *     if one is known
-   * @throws ElectionException if the successor may not lead or is not in contact with this member,
-   *     or if this member is not active yet; in these cases this member remains the leader. Also
-   *     thrown if a member other than the successor becomes the leader of the next term
+   * @return the successor, as the leader of a new term, or of the current term if the successor is
+   *     this member
+   * @throws NotLeaderException if this member is not the elected leader; the exception identifies
+   *     the leader, if one is known
+   * @throws ElectionException if this member knows in advance that the successor may not lead or is
+   *     unreachable, or if this member is not active yet; in these cases this member remains the
+   *     leader. Also thrown if a member other than the successor becomes the next leader
    * @throws InterruptedException if interrupted before or while waiting; the hand-over is not
    *     cancelled
-   * @throws TimeoutException if no next leader was known in time; the hand-over is not cancelled,
-   *     but this member remains the leader if the successor cannot take over
+   * @throws TimeoutException if no next leader was known in time; the hand-over is not cancelled
    * @throws IllegalStateException if this member is closed or has failed, before or during the call
    */
   Leader transferTo(String successor, Duration timeout)
@@ -615,7 +626,7 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns the heartbeat interval and timeouts that this member currently uses. They are longer
+   * Returns the heartbeat interval and timeouts that this member currently uses. They can be longer
    * than the configured values while this member, or the leader that it follows, has {@linkplain
    * ElectionBuilder#stretchUpTo(Duration) lengthened} the timeouts in response to delays. This
    * method is a volatile read that never blocks or throws, even after {@link #close()}.
@@ -628,34 +639,38 @@ public interface Election extends AutoCloseable {
 
   /**
    * Changes the membership of the cluster, one voter at a time. A quorum confirms each step before
-   * the next step begins, so any two quorums always have a voter in common. Blocks until the
-   * requested membership is in effect and confirmed. If the leader is not among the new members, it
-   * makes the other changes first and then hands over. The successor removes the old leader, which
-   * becomes an observer.
+   * the next step begins, so the quorums before and after a step always have a voter in common.
+   * Blocks until the requested membership is in effect and confirmed. If the leader is not among
+   * the new members, it makes the other changes first and then hands over. The successor removes
+   * the old leader, which becomes an observer. The call then returns as soon as this member learns
+   * of that last step, which may not be confirmed yet.
    *
-   * <p>Start each new member with {@link ElectionBuilder#joining}. Members that each start with
-   * only themselves in their list form separate clusters, each with an active leader, and this
+   * <p>Start each new member with {@link ElectionBuilder#joining}. A new member that instead starts
+   * with a fixed list of only itself forms a separate cluster with its own active leader, and this
    * method never merges clusters.
    *
-   * <p>{@link ElectionEvent.MembersConfirmed} reports each confirmed step. A timeout, an interrupt
-   * or the loss of leadership ends the call early, but does not undo any step. The exception's
-   * message and {@link #status()} report which configuration is in effect. As long as this member
-   * leads, it keeps working on the change, unless a different change is requested. You can safely
-   * repeat the call on the current leader.
+   * <p>The leader reports each confirmed step with {@link ElectionEvent.MembersConfirmed}. A
+   * timeout, an interrupt or the loss of leadership ends the call early, but does not undo any
+   * confirmed step. The exception's message and {@link #status()} report which configuration is in
+   * effect. As long as this member leads, it keeps working on a change that it has begun, unless a
+   * different change is requested. After a successful hand-over, the successor continues the
+   * change, and the call keeps waiting. You can safely repeat the call on the current leader.
    *
    * @param members the complete new list of members, in any order, including this member if it is
    *     to stay
    * @param timeout the maximum time to wait
    * @return the members in effect, ordered by id
-   * @throws NotLeaderException if this member is not the leader, or loses the leadership during the
-   *     change; the exception identifies the leader, if one is known
+   * @throws NotLeaderException if this member is not the leader or is already handing over, or if
+   *     it loses the leadership during the change and no successor continues the change; the
+   *     exception identifies the leader, if one is known
    * @throws ElectionException if the list violates a membership rule, which the message states, or
    *     if this member is a replica; nothing was changed
    * @throws InterruptedException if interrupted before or while waiting; if the change had begun,
    *     the message says which members are in effect
    * @throws TimeoutException if the change was not finished in time; the message says which members
    *     are in effect
-   * @throws IllegalStateException if this member is closed or has failed, before or during the call
+   * @throws IllegalStateException if this member is closed or has failed, before or during the
+   *     call. A close during the call can also cause a {@code NotLeaderException}
    */
   List<Member> updateMembers(List<Member> members, Duration timeout)
       throws InterruptedException, TimeoutException;
@@ -687,20 +702,21 @@ public interface Election extends AutoCloseable {
    * Member#withPriority withPriority(0)}</b>. Otherwise the witness can become the leader, whatever
    * its own {@link ElectionBuilder#priority} is.
    *
-   * <p>Start each new member with {@link ElectionBuilder#joining}. Members that each start with
-   * only themselves in their list form separate clusters, each with an active leader, and this
+   * <p>Start each new member with {@link ElectionBuilder#joining}. A new member that instead starts
+   * with a fixed list of only itself forms a separate cluster with its own active leader, and this
    * method never merges clusters.
    *
-   * <p>If several groups in one process synchronize their members at the same address, at most
-   * eight groups change at a time. If the supplier of such a group does not give any member a
-   * priority above the default, {@link Member#rankedFor} assigns the priorities when the group's
-   * members change. In that case a witness remains a witness, and a priority higher than the number
-   * of members is kept.
+   * <p>If several groups in one process synchronize their members with the same member id and
+   * address, the library limits how many of them begin a change at once. If the supplier of such a
+   * group does not give any member a priority above the default, {@link Member#rankedFor} assigns
+   * the priorities. It does so when the group's members change, or if no priority in effect is
+   * above the default. In both cases a witness remains a witness, and a priority higher than the
+   * number of members is kept.
    *
    * @param members supplies the members; called on a virtual thread with the caller's context class
    *     loader and inheritable thread locals, and may block
    * @param every the interval between calls to the supplier; positive
-   * @return the registration; closing it stops the synchronization
+   * @return the registration; closing it stops the synchronization, but not a change that has begun
    * @throws IllegalArgumentException if {@code every} is not positive
    * @throws ElectionException if this member is a replica, whose members come from the replica list
    * @throws IllegalStateException if this member is closed or has failed
@@ -708,10 +724,11 @@ public interface Election extends AutoCloseable {
   Registration syncMembers(Supplier<List<Member>> members, Duration every);
 
   /**
-   * Makes this member forget the leader and wait for an election, as it does at startup. The member
-   * keeps its term, its vote, its lease commitments and its list of members. If this member is the
-   * leader, it stops leading without a hand-over, so the other members have to wait until its lease
-   * has expired; prefer {@link #resign}. This method does not wait for the election.
+   * Makes this member forget the leader, as if the member had just started. A follower learns of
+   * the leader again from the next heartbeat. The member keeps its term, its vote, its lease
+   * commitments and its list of members. If this member is the leader, it stops leading without a
+   * hand-over, so the other members have to wait until its lease has expired; prefer {@link
+   * #resign}. This method does not wait for an election.
    *
    * @throws IllegalStateException if this member is closed or has failed
    */
@@ -760,8 +777,7 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns the groups whose state is stored in a state directory, whether or not an {@code
-   * Election} is currently open for them. Blocks for disk I/O. A group that is not in the result
-   * has no stored state, so it starts from scratch.
+   * Election} is currently open for them. Blocks for disk I/O.
    *
    * @param stateDirectory as given to {@link ElectionBuilder#stateDirectory}
    * @return the groups, sorted; empty if the directory holds no state; unmodifiable
@@ -775,8 +791,8 @@ public interface Election extends AutoCloseable {
   /**
    * Removes the records of obsolete groups from a state directory, and frees their disk space.
    * Other groups in this process may continue to use the directory during the call. Blocks for a
-   * few fsyncs, regardless of the number of groups. The removal is atomic: after a crash, either
-   * all of the records are gone or none of them.
+   * few fsyncs, regardless of the number of groups. The removal of the votes is atomic: after a
+   * crash, either all of the groups are retired or none of them.
    *
    * <p>Close a group on all members before you retire the group on any member, and retire the group
    * on all members before you reuse the group name. A member on which the group was retired has
@@ -796,10 +812,11 @@ public interface Election extends AutoCloseable {
    * @param groups the groups to retire; groups without a record are ignored, so the call can safely
    *     be repeated
    * @return the groups whose records were removed, sorted; unmodifiable
-   * @throws ElectionException if one of the groups is open, another process is using the directory,
-   *     or the directory holds no state; in these cases nothing is removed. Also thrown if the disk
-   *     fails, in which case the records may be gone, and the other groups that use the directory
-   *     fail at their next write
+   * @throws ElectionException if one of the groups is open, if another process is using the
+   *     directory, or if {@code groups} is not empty and the directory is not a member's state
+   *     directory; in these cases nothing is removed. Also thrown if the votes cannot be written,
+   *     in which case the records may be gone, and the other groups that use the directory fail at
+   *     their next write
    */
   static List<String> retire(Path stateDirectory, Collection<String> groups) {
     Set<String> distinct = Set.copyOf(Objects.requireNonNull(groups, "groups"));
@@ -823,10 +840,12 @@ public interface Election extends AutoCloseable {
    * called from a task. When the leadership ends, the library interrupts the calling thread, but
    * never after this method has returned. This method clears the library's interrupt, and returns
    * true if the task ends with the resulting {@link InterruptedException}. An interrupt from
-   * another source is preserved, unless it arrives after the library's interrupt.
+   * another source is preserved, unless it arrives after the library's interrupt. A call inside
+   * another task or job follows that task's or job's rules for interrupts instead, and passes on
+   * the {@code InterruptedException}.
    *
    * @param task the task to run on the leader
-   * @return whether the task was run; always false after {@link #close()}
+   * @return whether the task was run; false once the member has stopped
    * @throws Exception if the task throws; the exception is also logged, and counted in {@link
    *     #tasks()} or {@link #runsCutShort()}
    * @deprecated Use {@link #runJobIfLeader}. With this method, a hand-over interrupts the task
