@@ -55,10 +55,10 @@ public final class HealthSubcommand extends Subcommand {
                             """))
                 .add(
                     """
-                    ready | also require that the member leads or knows a leader, and has not lost its disk
-                    voter | also require that the member is a voter whose vote counts; no leader is needed
+                    ready | also require that the member is the active leader or knows another leader, and has not lost its disk
+                    voter | also require that the member is a voter and has not lost its disk; no leader is needed
                     ready-or-stalled | like --ready, but also succeed for a stalled replica (waiting cannot help it)
-                    timeout TIME | total time to wait for each group; default: 1s, or 5s with TLS or a custom transport\
+                    timeout TIME | how long to wait for the member's replies in each group; default: 1s, or 5s with TLS or a custom transport\
                     """));
   }
 

@@ -48,8 +48,7 @@ public final class StatusSubcommand extends Subcommand {
                 .add(
                     """
                     timeout TIME | how long to wait for each reply; default: 1s, or 5s with TLS or a custom transport
-                    all | exit with 0 only if every vote counts and, if the cluster is large enough, \
-                    any single voter can be stopped safely
+                    all | exit with 0 only if every vote counts and the further checks below pass
                     watch | keep running and show changes; without a terminal, one line for each \
                     change
                     every TIME | polling interval of --watch; default: 1s
