@@ -39,8 +39,8 @@ import java.util.function.UnaryOperator;
  * those that describe one member, such as its address and its priority. The initial members of a
  * cluster must have the same list of members.
  *
- * <p><b>The timing values depend on each other.</b> Setting one of them, even to its default,
- * changes the others: see {@link #timing}.
+ * <p><b>The timing values depend on each other.</b> Setting one of them, even to its default, can
+ * change the others: see {@link #timing}.
  *
  * <p>{@link #start()} validates the settings and reports the errors together. Only a null argument
  * is rejected immediately, with a {@link NullPointerException} whose message is the parameter's
@@ -92,28 +92,34 @@ public final class ElectionBuilder {
    *
    * <p>With the default {@link #activation}, at most one leader is active, <b>provided that the
    * replica list contains every running process.</b> The list may be out of date by up to the
-   * {@linkplain #replicaStaleness staleness} setting. A cluster is bootstrapped only when every
-   * listed process has responded and has been running for at least the staleness period. If a
-   * majority of the voters is lost at the same time, the replicas bootstrap a new cluster under the
-   * same condition.
+   * {@linkplain #replicaStaleness staleness} setting. {@link Activation#WHEN_EXCLUSIVE} states the
+   * conditions that apply to every cluster. A cluster is bootstrapped only when every listed
+   * process has responded and has been running for at least the staleness period. If a majority of
+   * the voters is lost at the same time, the replicas bootstrap a new cluster under the same
+   * condition.
    *
    * <p>On Kubernetes, prefer a list of pods. The staleness of such a list is zero, so the first
    * leader is elected within seconds. A list of pods requires the artifact {@code
    * election-kubernetes}, and a Kubernetes Role that permits listing the pods in the namespace.
    *
-   * <p>{@link #start()} rejects the following replica lists, which cannot be correct:
+   * <p>{@link #start()} rejects some replica lists that cannot be correct, for example:
    *
    * <ul>
-   *   <li>a DNS name that is this machine's host name, unless the name is {@code localhost};
-   *   <li>a DNS name that resolves to a single loopback address, unless the name is {@code
-   *       localhost} or {@link #replicaAddress} is a loopback address;
-   *   <li>a fixed list that contains the same address in two spellings, or a host name that has
-   *       several addresses. This machine's own name is accepted, and so is a name with one IPv4
-   *       address and further IPv6 addresses.
+   *   <li>a DNS name that is this machine's host name;
+   *   <li>a DNS name that resolves to a single loopback address, unless {@link #replicaAddress} is
+   *       a loopback address;
+   *   <li>a fixed list that contains both a host name and its IP address, with the same port. Two
+   *       unrelated host names for one address are not detected;
+   *   <li>a fixed list that contains a host name with several addresses. This machine's own name is
+   *       accepted, and so is a name with one IPv4 address and further IPv6 addresses.
    * </ul>
    *
+   * <p>The first two rules do not apply to {@code localhost}, {@code localhost.localdomain} and
+   * names that end in {@code .localhost}. A DNS name that has both IPv4 and IPv6 addresses stands
+   * for its IPv4 addresses, unless {@link #replicaAddress} is an IPv6 address.
+   *
    * @param addresses the replica list, in one of three forms: a single {@code NAME:PORT}, which
-   *     stands for all addresses of that DNS name; a fixed list such as {@code
+   *     stands for the addresses of that DNS name; a fixed list such as {@code
    *     10.0.0.1:7400,10.0.0.2:7400,10.0.0.3:7400}, separated by commas or spaces, in which each
    *     address is spelled the same on all replicas; or a label selector and a port for a list of
    *     pods, as in {@code kubernetes:app=report:7400}
@@ -131,14 +137,14 @@ public final class ElectionBuilder {
    * Makes this member a replica, as {@link #replicas(String)} does, but takes the replica list from
    * a supplier.
    *
-   * <p><b>Also set {@link #replicaAddress}.</b> The replica then starts without calling the
-   * supplier, and waits if the supplier fails or does not list the replica yet. Without that
-   * setting, {@link #start()} calls the supplier once to find this machine's address, and throws if
-   * the supplier fails or returns no address of this machine.
+   * <p><b>Also set {@link #replicaAddress}.</b> The replica then starts even if the supplier fails
+   * or does not list the replica yet. Without that setting, {@link #start()} calls the supplier
+   * once to find this machine's address, and throws if the supplier fails or returns no address of
+   * this machine.
    *
-   * <p>After the start, the supplier is called about once a second on a virtual thread while this
-   * member is the leader or is looking for a leader. If the supplier then throws or returns an
-   * empty collection, the call has no effect, and the supplier is called again.
+   * <p>After the start, the supplier is called on a virtual thread whenever this member needs the
+   * list, for example about once a second while it is the leader. If the supplier then throws or
+   * returns an empty collection, the lookup counts as failed, and is repeated.
    *
    * @param addresses returns the addresses of all running replicas, spelled the same on every
    *     replica. The supplier may block, but a call that takes more than 5 s may be interrupted and
@@ -193,9 +199,12 @@ public final class ElectionBuilder {
   /**
    * Stores the term, the vote and the configuration in a directory. This state is fsynced before
    * each reply that depends on it. The directory belongs to this member permanently; never copy the
-   * directory or restore it from a backup. A member that has lost its directory cannot vote until
-   * it is removed from the cluster and added again, for example with {@code election members
-   * replace}. The member can keep its id.
+   * directory or restore it from a backup.
+   *
+   * <p>If a member loses its directory, a cluster that has recorded that directory does not count
+   * the member's vote until the member is removed and added again, for example with {@code election
+   * members replace}. The member can keep its id. Start it with {@link #joining}, because initial
+   * members that have lost their directories can bootstrap a second cluster.
    *
    * <p>A process that takes part in several groups can use one directory for all groups, if it has
    * the same member id in each group. The groups then share fsyncs.
@@ -210,8 +219,8 @@ public final class ElectionBuilder {
 
   /**
    * Sets the name of the cluster. Members reject messages from other groups, so a wrong address
-   * cannot connect two clusters. Different groups can share a process, an address and a state
-   * directory.
+   * cannot connect two clusters that have different names. Different groups can share a process, an
+   * address and a {@linkplain #stateDirectory state directory}.
    *
    * @param group the name, with the same syntax as a member id; default {@code default}
    * @return this builder
@@ -248,13 +257,19 @@ public final class ElectionBuilder {
 
   /**
    * Sets the grace period, which is how long a hand-over waits for tasks and jobs to end. The
-   * default is 1 s, or 15 s for {@linkplain Election#schedule scheduled jobs}. The given value
-   * replaces both defaults, so <b>a value below 15 s shortens the wait for scheduled jobs.</b>
+   * default is 1 s, or 15 s for {@linkplain Election#schedule scheduled jobs} and for calls of
+   * {@link Election#runJobIfLeader} with the name of a scheduled job. A short {@linkplain
+   * #closeTimeout close timeout} can lower these defaults. The given value replaces both defaults,
+   * so <b>a value below 15 s shortens the wait for scheduled jobs.</b>
    *
    * <p>A hand-over interrupts a scheduled job, or a job of {@link Election#runJobIfLeader}, after
-   * nine tenths of the grace period. It interrupts any other task immediately. If a task or job is
-   * still running after the grace period, the lease is not released, and the next leader starts
-   * when the lease has expired, even if that task or job has not ended.
+   * nine tenths of the grace period. It interrupts any other task immediately. A job is interrupted
+   * earlier if the lease is lost, or if the leader is a replica that suspects a second leader, for
+   * example because its pod may no longer be listed.
+   *
+   * <p>If a task or job is still running when the hand-over stops waiting, the lease is not
+   * released. The next leader can then start once the lease has expired, even if that task or job
+   * has not ended.
    *
    * @param grace 0 to 60 minutes, and at most two thirds of the {@linkplain #closeTimeout close
    *     timeout}. If the close timeout is not set, it is raised as far as this rule requires
@@ -267,10 +282,12 @@ public final class ElectionBuilder {
 
   /**
    * Sets how long {@link Election#close()} may take. The default is 2 s, or 22.5 s while
-   * {@linkplain Election#schedule jobs are scheduled}. The given value replaces both defaults. If
-   * the {@linkplain #taskGrace grace period} is not set, it is limited to two thirds of the given
-   * value, so <b>a value below 22.5 s shortens the wait for scheduled jobs.</b> A higher value does
-   * not lengthen the grace period.
+   * {@linkplain Election#schedule jobs are scheduled}. If you set only the {@linkplain #taskGrace
+   * grace period}, the close timeout is one and a half times that period, but at least 2 s.
+   *
+   * <p>The given value replaces these defaults. If the grace period is not set, it is limited to
+   * two thirds of the given value, so <b>a value below 22.5 s shortens the wait for scheduled
+   * jobs.</b> A higher value does not lengthen the grace period.
    *
    * <p>A replica whose vote the other members still need may take longer to close, by up to 7 s
    * with the default timing. That time is two maximum election timeouts plus the lease duration,
@@ -315,9 +332,9 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets whether this member may become the leader as soon as it has started. Pass false for a
-   * member that should vote immediately but should not lead yet, and call {@link Election#eligible}
-   * when the application is ready.
+   * Sets whether this member may become the active leader as soon as it has started. Pass false for
+   * a member that should vote immediately but should not lead yet, and call {@link
+   * Election#eligible} when the application is ready.
    *
    * @param atStart whether the member is initially eligible; default true
    * @return this builder
@@ -331,11 +348,12 @@ public final class ElectionBuilder {
    * Runs tasks, scheduled jobs and listeners on platform threads instead of virtual threads. Use
    * this option for CPU-bound code and for code that pins its carrier thread (files, native code):
    * a few such tasks can starve all virtual threads of the process. Each running task and each
-   * listener then takes one or two megabytes of address space for its stack. Successive runs of a
-   * frequent job can share a thread, so a {@link ThreadLocal} may keep its value between runs.
+   * listener then takes address space for its stack, by default one or two megabytes. Successive
+   * runs of a frequent job can share a thread, so a {@link ThreadLocal} may keep its value between
+   * runs.
    *
    * <p>Starved virtual threads never delay the end of a lease. They delay heartbeats only with a
-   * custom transport that blocks.
+   * custom transport that blocks or uses virtual threads.
    *
    * @return this builder
    */
@@ -348,7 +366,8 @@ public final class ElectionBuilder {
    * Sets the address of this replica. By default, the replica uses a listed address that belongs to
    * this machine and is free. It tries these addresses in sorted order, but prefers an address that
    * another election in this process has used. If a DNS name does not list this machine yet, the
-   * replica uses the address of the machine's host name.
+   * replica uses the address of the machine's host name. If that is a loopback address, {@link
+   * #start()} throws instead.
    *
    * <p>While a replica that has chosen its own address belongs to no cluster, it may switch
    * addresses if the replica list omits the current address but contains another address of this
@@ -357,7 +376,8 @@ public final class ElectionBuilder {
    *
    * <p>A replica never switches away from an address that is set with this method. If the address
    * is an IPv6 address, the replica uses the IPv6 addresses of a DNS name that has both IPv4 and
-   * IPv6 addresses. In that case, set an IPv6 address on every replica.
+   * IPv6 addresses. In that case, set an IPv6 address on every replica. The replica list {@code
+   * localhost:PORT} always prefers IPv4.
    *
    * @param address {@code HOST:PORT}. A fixed list must contain the address. The port is optional,
    *     unless a fixed list contains the host more than once. With a supplier, use exactly the
@@ -392,8 +412,8 @@ public final class ElectionBuilder {
    * @param longest the maximum lag, 0 to 1 hour. The default is 0 for a fixed list, for pods and
    *     for {@code localhost}, and 70 s for a supplier. For a DNS name, the default is 40 s plus
    *     the JVM's address cache time ({@code networkaddress.cache.ttl}, counted as at least 30 s),
-   *     which usually totals 70 s. With a DNS name, a value below the cache time in the JVM's
-   *     properties is raised to the cache time, with a warning
+   *     which usually totals 70 s. With a DNS name that is not a form of {@code localhost}, a value
+   *     below the JVM's cache time is raised to the cache time, with a warning
    * @return this builder
    */
   public ElectionBuilder replicaStaleness(Duration longest) {
@@ -415,10 +435,11 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Makes this member join a running cluster instead of bootstrapping a new cluster. At its first
-   * start, the member has no list of members and does not campaign. The leader sends it the list
-   * once the member has been added, for example with {@link Election#updateMembers}. After a
-   * restart, the member uses the list that it has stored.
+   * Makes this member join a running cluster instead of bootstrapping a new cluster. Do not also
+   * call {@link #member(String, String)}, not even for this member. At its first start, the member
+   * has no list of members and does not campaign. The leader sends it the list once the member has
+   * been added, for example with {@link Election#updateMembers}. After a restart, the member uses
+   * the list that it has stored.
    *
    * @param address the address of this member
    * @return this builder
@@ -444,15 +465,15 @@ public final class ElectionBuilder {
    *
    * <p>An initial member uses the priority assigned by the supplier, unless the member sets a
    * {@link #priority} other than the default. If the supplier assigns no priority above the
-   * default, and several groups in this process discover their members at the same address, {@link
-   * Member#rankedFor} assigns the priorities in each group.
+   * default, and several groups in this process are discovering their members at the same time,
+   * with the same id and address, {@link Member#rankedFor} assigns the priorities in those groups.
    *
    * @param count the number of initial members; at least 2, and at least the {@link #minimumQuorum}
    * @param supplier supplies the members, for example {@link MemberSuppliers#hosts}. The supplier
-   *     is called about once a second on its own virtual thread, and may block. If the supplier
-   *     throws, or returns null or a list that violates the {@link MembershipRules}, the error is
-   *     logged and the supplier is called again. The supplier is never called after {@link
-   *     Election#close()}
+   *     is called on its own virtual thread, and may block. The pause between two calls is at most
+   *     one second. If the supplier throws, or returns null or a list that violates the {@link
+   *     MembershipRules}, the error is logged and the supplier is called again. The calls end when
+   *     the member stops
    * @return this builder
    */
   public ElectionBuilder expectMembers(int count, Supplier<List<Member>> supplier) {
@@ -465,7 +486,8 @@ public final class ElectionBuilder {
    * Sets the priority with which this member forms a new cluster, overriding its priority in the
    * list of members. Initial members need not know each other's priorities: each member declares
    * its own priority, and the leader records that priority when the member first confirms the
-   * configuration.
+   * configuration. With {@link #expectMembers}, the default priority of 1 does not override the
+   * priority that the supplier assigns.
    *
    * <p>From then on the recorded priority applies, even after a restart with another value. {@link
    * Election#updateMembers}, {@link Election#syncMembers}, the command {@code election members} and
@@ -488,7 +510,7 @@ public final class ElectionBuilder {
    * without interruption for the given time, so that the leadership does not keep returning to a
    * member that fails often. This applies even to a leader that an operator has chosen. Together
    * with {@link Member#rankedFor}, this setting rebalances the leaders of many groups across all
-   * members.
+   * members. A replica refuses any value other than 0.
    *
    * @param steady how long the preferred member must respond, for example 30 s. The value must be
    *     at least 300 ms with the default timing, and otherwise at least the maximum election
@@ -503,8 +525,9 @@ public final class ElectionBuilder {
   /**
    * Sets the minimum number of voters that are needed to elect or keep a leader. This setting
    * protects a cluster whose membership changes: the leader refuses a change that would leave fewer
-   * voters, and a cluster that has fewer voters does not elect a leader. A replica refuses any
-   * value other than 1.
+   * voters, and a member does not become the leader of a cluster that has fewer voters. Each member
+   * applies its own value, so give all members the same value. A replica refuses any value other
+   * than 1.
    *
    * @param voters 1 to the number of voters; default 1; a majority of the voters is needed in any
    *     case
@@ -575,12 +598,14 @@ public final class ElectionBuilder {
    * timing,</b> even if it passes a default value:
    *
    * <ul>
-   *   <li>The values that you do not set come from the timing that you pass here, or otherwise from
-   *       {@link ElectionSettings.Timing#LOCAL}.
+   *   <li>The values that you do not set come from the timing that you pass here or to {@link
+   *       #settings(ElectionSettings)}, or otherwise from {@link ElectionSettings.Timing#LOCAL}.
    *   <li>Those values are multiplied by a common factor. If you set the election timeout, the
    *       factor is the ratio by which you changed its minimum. Otherwise it is the largest ratio
    *       by which you raised a value, or 1 if you raised none. If you set the lease duration and
-   *       changed it by a smaller ratio, the heartbeat interval follows that ratio instead.
+   *       changed it by a smaller ratio, the heartbeat interval follows that ratio instead. The
+   *       common factor is at most the ratio between one hour and the unscaled maximum election
+   *       timeout.
    *   <li>The timeouts are fixed, unless you also call {@link #stretchUpTo(Duration)}.
    * </ul>
    *
@@ -597,19 +622,20 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets how far the timeouts may grow, or <em>stretch</em>, when this process observes delays. If
-   * delays such as garbage collection pauses come close to making a lease expire, the member
-   * lengthens the lease, the election timeouts and the RPC timeout in proportion. The timeouts
-   * return to their configured values 30 s after an isolated delay, two minutes after a delay that
-   * caused a failover, and five minutes after a recurring delay. A process with hundreds of
-   * elections may keep longer timeouts even without a delay. Longer timeouts make a failover
-   * slower, but never affect safety. {@link Election#timing()} returns the timeouts in effect.
+   * Sets how far the timeouts may grow, or <em>stretch</em>, after delays. If delays such as
+   * garbage collection pauses come close to making a lease expire, the leader lengthens the lease,
+   * the election timeouts and the RPC timeout in proportion, and its followers do the same up to
+   * their own limit. The timeouts return to their configured values between 30 s and five minutes
+   * after the last delay, depending on whether delays recur or cause a failover. A process with
+   * hundreds of elections may keep longer timeouts even without a delay. Longer timeouts make a
+   * failover slower, but never affect safety. {@link Election#timing()} returns the timeouts in
+   * effect.
    *
    * <p>By default, the lease duration and the minimum election timeout start at 1 s and can grow to
    * 2 s. If you set a preset or any individual {@linkplain #timing timing value}, all timeouts are
    * fixed unless you also call this method. For example, {@code
-   * timing(Timing.LOCAL).stretchUpTo(Duration.ofSeconds(2))} gives a failover in about 0.2 s, but a
-   * pause of 0.1 s can then interrupt the leader's work.
+   * timing(Timing.LOCAL).stretchUpTo(Duration.ofSeconds(2))} gives a failover in about 0.2 s until
+   * the timeouts grow, but a pause of 0.1 s can then interrupt the leader's work.
    *
    * <p><b>A value below 1 s also replaces the default timing</b> with {@link
    * ElectionSettings.Timing#LOCAL}, so unless you set another timing value, the lease duration
@@ -641,6 +667,8 @@ public final class ElectionBuilder {
    * that you do not set,</b> as {@link #timing} describes. For example, passing the default of 125
    * ms shortens the lease duration from 1 s to 375 ms.
    *
+   * <p>The interval can grow while the timeouts are {@linkplain #stretchUpTo(Duration) stretched}.
+   *
    * @param interval at most half of the minimum election timeout, and less than half of the
    *     {@linkplain ElectionSettings.Lease#length() length of the lease}; default 125 ms
    * @return this builder
@@ -653,7 +681,9 @@ public final class ElectionBuilder {
   /**
    * Sets how long a follower waits without a heartbeat before it starts an election. Each timeout
    * is chosen at random between the two bounds. The wait can be shorter, for example if the
-   * transport reports that the leader's process has terminated.
+   * transport reports that the leader's process has terminated. It can be longer, for example just
+   * after this member has resigned, or while the timeouts are {@linkplain #stretchUpTo(Duration)
+   * stretched}.
    *
    * <p><b>This call also changes the timing values that you do not set,</b> as {@link #timing}
    * describes. For example, passing the defaults of 1 s and 1.25 s lengthens the heartbeat interval
@@ -688,9 +718,9 @@ public final class ElectionBuilder {
   /**
    * Sets the lease duration. A voter that acknowledges a heartbeat does not help any other member
    * become active for this long, unless the leader releases the lease in a hand-over. The settings
-   * {@link #activation} and {@link #refusedMeansDead} can relax this rule. To allow for clock
-   * drift, the {@linkplain ElectionSettings.Lease#length() lease that the leader holds} is slightly
-   * shorter.
+   * {@link #activation}, {@link #refusedMeansDead} and {@link #volatileVotes()} can relax this
+   * rule. To allow for clock drift, the {@linkplain ElectionSettings.Lease#length() lease that the
+   * leader holds} is shorter, by 18% with the default drift.
    *
    * <p><b>This call also changes the timing values that you do not set,</b> as {@link #timing}
    * describes. For example, passing the default of 1 s lengthens the heartbeat interval from 125 ms
@@ -731,10 +761,11 @@ public final class ElectionBuilder {
 
   /**
    * Sets whether a refused connection to a member proves that the member's process has terminated.
-   * If so, the next leader does not wait for the old lease to expire. {@link
-   * ElectionSettings.Lease} lists the conditions for enabling this setting, and the consequences if
-   * they are not met. The setting has no effect over a transport that does not report refused
-   * connections, such as a {@link io.github.election4j.spi.ByteTransport}.
+   * If so, the next leader can skip the wait for the old lease when the voters' connections to the
+   * old leader are refused. {@link ElectionSettings.Lease} lists the conditions for enabling this
+   * setting, and the consequences if they are not met. The setting has no effect over a transport
+   * that does not report refused connections, such as a {@link
+   * io.github.election4j.spi.ByteTransport}.
    *
    * <p>Do not enable this setting if any member runs on Windows. The setting has no effect between
    * Windows machines whose firewall drops connection attempts, and without such a firewall a live

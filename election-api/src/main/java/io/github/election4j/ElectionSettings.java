@@ -17,10 +17,10 @@ import java.util.List;
  * together.
  *
  * <p>Give all members of a cluster the same settings. Differing timeouts and lease durations can
- * cause delays, but do not affect safety, because a voter commits to the lease duration that the
- * leader's message requests. In contrast, a single member can allow two active leaders if it uses
- * {@link Activation#WHEN_ELECTED}, or if its {@code maxClockDrift} or {@code refusedMeansDead} is
- * wrong.
+ * cause delays, but do not affect safety, because a voter either commits to the lease duration that
+ * the leader's message requests, or refuses the message. In contrast, a single member can allow two
+ * active leaders if it uses {@link Activation#WHEN_ELECTED}, or if its {@code maxClockDrift} or
+ * {@code refusedMeansDead} is wrong.
  *
  * @param group the name of the cluster; members refuse messages from other groups; 1 to 128 of the
  *     characters {@code A-Z a-z 0-9 . _ : -}, beginning with a letter or a digit
@@ -39,7 +39,8 @@ public record ElectionSettings(
    * builder's defaults in two ways:
    *
    * <ul>
-   *   <li>The lease duration is 150 ms. A builder on which no timing is set uses a lease duration
+   *   <li>The heartbeat interval and the timeouts are shorter, and the lease duration is 150 ms.
+   *       The {@linkplain ElectionBuilder#timing default timing} of a builder has a lease duration
    *       of 1 s, which is {@linkplain ElectionBuilder#stretchUpTo(Duration) lengthened} after
    *       delays.
    *   <li><b>The grace period of 1 s also applies to scheduled jobs,</b> for which the builder's
@@ -68,12 +69,11 @@ public record ElectionSettings(
    *
    * @param heartbeatInterval the interval between a leader's heartbeats; at most half of {@code
    *     minElectionTimeout}, so that one lost heartbeat does not cause an election
-   * @param minElectionTimeout the shortest time without a heartbeat after which a follower normally
-   *     starts an election. A follower can start sooner, for example if the transport reports that
-   *     the leader's process has terminated
-   * @param maxElectionTimeout the longest time without a heartbeat after which a follower starts an
-   *     election; more than {@code minElectionTimeout}, because each wait is chosen at random
-   *     between the two (Raft 5.2)
+   * @param minElectionTimeout the lower bound of the {@linkplain ElectionBuilder#electionTimeout
+   *     election timeout}, which is how long a follower waits without a heartbeat before it starts
+   *     an election
+   * @param maxElectionTimeout the upper bound of the election timeout; more than {@code
+   *     minElectionTimeout}, because each timeout is chosen at random between the two (Raft 5.2)
    * @param rpcTimeout the {@linkplain ElectionBuilder#rpcTimeout usual timeout} of a request; at
    *     most {@code minElectionTimeout}
    * @since 0.1
@@ -135,10 +135,11 @@ public record ElectionSettings(
    * quorum is committed not to help any other member become active.
    *
    * <p>By enabling {@code refusedMeansDead}, you assert that a refused connection to a member
-   * proves that the member's process has terminated. The next leader then does not wait for the old
-   * lease to expire: the next leader is typically active within a tenth of a second after a {@code
-   * kill -9}, and leadership is still exclusive. The library cannot verify this assertion. Enable
-   * the setting only if all of the following conditions hold for every member:
+   * proves that the member's process has terminated. When the voters' connections to the leader are
+   * refused, the next leader can then skip the wait for the old lease, and leadership is still
+   * exclusive. With the socket transport on a local network, the next leader is typically active
+   * within a tenth of a second after a {@code kill -9}. The library cannot verify this assertion.
+   * Enable the setting only if all of the following conditions hold for every member:
    *
    * <ul>
    *   <li>The address belongs to the member's own host. No proxy, load balancer, port mapping, NAT
@@ -157,15 +158,15 @@ public record ElectionSettings(
    * </ul>
    *
    * <p>If one of these conditions does not hold, members may mistake a live leader for a dead one.
-   * Two leaders can then be active for up to one lease, and only the fencing token protects your
-   * data. A member treats a refusal as proof only if its own connection attempt was refused, at an
-   * address where it had previously connected to the leader's process. A timeout, a reset or an
-   * unreachable host proves nothing.
+   * Two leaders can then be active for up to one lease, and a child process can keep working for
+   * longer. Only the fencing token then protects your data. With the socket transport, a member
+   * treats a refusal as proof only if its own connection attempt was refused, at an address where
+   * it had previously connected to the leader's process. A timeout, a reset or an unreachable host
+   * proves nothing.
    *
-   * @param promise the lease duration, for which a voter that acknowledges a heartbeat does not
-   *     help any other member become active; 1 ms to 1 hour, at most {@code minElectionTimeout}.
-   *     The {@linkplain #length() length of the lease} must exceed two heartbeat intervals, so that
-   *     one lost heartbeat does not make the lease expire
+   * @param promise the {@linkplain ElectionBuilder#lease lease duration}; 1 ms to 1 hour, at most
+   *     {@code minElectionTimeout}. The {@linkplain #length() length of the lease} must exceed two
+   *     heartbeat intervals, so that one lost heartbeat does not make the lease expire
    * @param maxClockDrift the largest error of any clock's rate, as a fraction: 0.1 is 10%; at least
    *     0, less than 0.5; with the drift {@code d}, the length of the lease is {@code promise * (1
    *     - d) / (1 + d)}
@@ -236,8 +237,10 @@ public record ElectionSettings(
    */
   public enum AllowAdmin {
     /**
-     * Callers on the same machine may send admin commands. That includes any caller whose requests
-     * a proxy on this machine forwards. A custom transport decides which callers count as local.
+     * Callers on the same machine may send admin commands. With the socket transport, these are the
+     * callers that connect from a loopback address, or from the address to which they connect. A
+     * proxy on this machine can therefore make any caller count as local. A custom transport
+     * decides which callers count as local.
      */
     LOOPBACK,
     /** No caller may send admin commands. */
