@@ -30,7 +30,7 @@ public sealed interface ElectionEvent {
   long term();
 
   /**
-   * The member has started and takes part in elections.
+   * The member has started.
    *
    * @param term the stored term; 0 on the first start
    * @param role {@link Role#FOLLOWER} or {@link Role#OBSERVER}
@@ -47,8 +47,9 @@ public sealed interface ElectionEvent {
   /**
    * The member's role changed.
    *
-   * @param term the term in which the old role ended; if a higher term caused the change, the
-   *     higher term begins immediately afterwards
+   * @param term the term in which the old role ended, or the candidate's new term if the new role
+   *     is {@link Role#CANDIDATE}. If another member's higher term caused the change, that term
+   *     begins afterwards
    * @param from the old role
    * @param to the new role
    * @param reason a human-readable reason
@@ -70,7 +71,7 @@ public sealed interface ElectionEvent {
     /**
      * Creates the event for a change to a role other than leader.
      *
-     * @param term the term in which the old role ended
+     * @param term as in {@link RoleChanged}
      * @param from the old role
      * @param to the new role
      * @param reason a human-readable reason
@@ -82,7 +83,8 @@ public sealed interface ElectionEvent {
 
   /**
    * The member has learned of a new leader, or has lost its leader. A new leader has been elected,
-   * but may not be active yet.
+   * but may not be active yet. The event is repeated for the same leader if that leader's address
+   * becomes known or changes.
    *
    * @param term the term
    * @param leader the new leader; empty if no leader is known
@@ -108,8 +110,10 @@ public sealed interface ElectionEvent {
    * This member has stopped being the active leader. Every {@link LeadershipGained} event is
    * followed by this event before the next {@code LeadershipGained}, and this event is never
    * dropped. By the time this event is delivered, {@link Leadership#isValid()} is false and the
-   * tasks have been interrupted. During a hand-over, {@linkplain Election#runJobIfLeader jobs} may
-   * still be finishing, so do not close their resources in response to this event.
+   * tasks have been interrupted. During a hand-over, however, {@linkplain Election#schedule
+   * scheduled jobs}, calls to {@link Election#runJobIfLeader} and the tasks that are inside such
+   * calls may still be running without an interrupt, so do not close their resources in response to
+   * this event.
    *
    * @param term the term of the lost leadership
    * @param reason a human-readable reason
@@ -125,7 +129,7 @@ public sealed interface ElectionEvent {
 
   /**
    * A task or job is still running after the loss of leadership, and has exceeded its grace period.
-   * If the leadership ended in a hand-over, the lease was therefore not released.
+   * A hand-over does not release the lease while that task or job is running.
    *
    * @param term the term in which the task started
    * @param overrun the time since the grace period began
@@ -140,7 +144,8 @@ public sealed interface ElectionEvent {
   }
 
   /**
-   * This member has adopted a new configuration, that is, a new list of members.
+   * This member has adopted a new configuration. The list of members can be the same as before, for
+   * example because each new leader gives the configuration a new id.
    *
    * @param term the member's term
    * @param configurationId the id of the configuration, as {@code term.version}
@@ -177,7 +182,7 @@ public sealed interface ElectionEvent {
    * The member has detected a problem that requires an operator's attention.
    *
    * @param term the member's term
-   * @param message the problem, the expected state, and what to do
+   * @param message the problem, with advice if there is any
    * @since 0.1
    */
   record Warning(long term, String message) implements ElectionEvent {
@@ -193,7 +198,7 @@ public sealed interface ElectionEvent {
    * are queued for the listener. {@link LeadershipGained}, {@link LeadershipLost} and {@link
    * Stopped} are never dropped. Call {@link Election#status()} for the current state.
    *
-   * @param term the member's term at the last dropped event
+   * @param term the term of the last dropped event
    * @param count the number of dropped events, at least 1
    * @since 0.1
    */

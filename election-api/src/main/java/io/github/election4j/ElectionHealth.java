@@ -10,14 +10,14 @@ import static java.util.Objects.requireNonNull;
  * A member's liveness and readiness, for health probes from a supervisor such as Kubernetes: see
  * {@link Election#health()}.
  *
- * <p>A member is <b>live</b> if it is taking part in elections, or is able to. A member that is not
- * live never recovers by itself and must be restarted. Never restart a member merely because there
- * is no leader: a restart does not help, and may delay the election.
+ * <p>A member is <b>live</b> unless it has failed or has been closed. A member that is not live
+ * never recovers by itself and must be restarted. Never restart a member merely because there is no
+ * leader: a restart may delay the election.
  *
- * <p>A member is <b>ready</b> if it is the active leader or follows a leader. A voter is not ready
- * if the cluster ignores its vote, which happens after the voter has lost its state directory. A
- * task or job that fails or is stuck appears in the detail, and does not itself change the
- * condition.
+ * <p>A member is <b>ready</b> if it is the active leader or follows a leader, with the exceptions
+ * in the table. A task or job that fails or blocks does not itself change the condition. The detail
+ * mentions {@linkplain TaskStatus#failing() failing} work, and {@linkplain Election#schedule
+ * scheduled jobs} that are stuck.
  *
  * <table>
  * <caption>The conditions of a member</caption>
@@ -28,8 +28,8 @@ import static java.util.Objects.requireNonNull;
  * there is no {@link Election} yet, and a program reports {@link #NOT_STARTED}</th>
  *   <td>{@link Condition#NOT_STARTED}</td><td>yes</td><td>no</td></tr>
  * <tr><th scope="row">the member is joining and no leader has added it yet, or it is still
- *     discovering the initial members, or has not yet received the configuration from its
- *     leader</th>
+ *     discovering the initial members, or it is an initial voter that knows the leader but has
+ *     not yet received a configuration from a leader</th>
  *   <td>{@link Condition#JOINING}</td><td>yes</td><td>no</td></tr>
  * <tr><th scope="row">the member follows a leader, but has lost its state directory and thus its
  *     vote, and must be removed and added again</th>
@@ -37,8 +37,8 @@ import static java.util.Objects.requireNonNull;
  * <tr><th scope="row">no leader is known, for example during an election, or while the
  *     initial members disagree</th>
  *   <td>{@link Condition#NO_LEADER}</td><td>yes</td><td>no</td></tr>
- * <tr><th scope="row">other members report a leader, but this member has received nothing from
- *     that leader for several election timeouts</th>
+ * <tr><th scope="row">other members report a leader, but this member has accepted no heartbeat
+ *     for several election timeouts</th>
  *   <td>{@link Condition#LEADER_UNHEARD}</td><td>yes</td><td>no</td></tr>
  * <tr><th scope="row">the member was elected and is not active yet, or is handing over; or the
  *     member is an ineligible replica that leads only to change the members</th>
@@ -49,7 +49,7 @@ import static java.util.Objects.requireNonNull;
  *   <td>{@link Condition#WELL}</td><td>yes</td><td>yes</td></tr>
  * <tr><th scope="row">after a failure</th>
  *   <td>{@link Condition#FAILED}</td><td>no</td><td>no</td></tr>
- * <tr><th scope="row">after {@link Election#close()}</th>
+ * <tr><th scope="row">after {@link Election#close()}, unless the member has failed</th>
  *   <td>{@link Condition#CLOSED}</td><td>no</td><td>no</td></tr>
  * </tbody>
  * </table>
@@ -75,15 +75,15 @@ public record ElectionHealth(Condition condition, String detail) {
   /**
    * Returns whether the member is live: it has neither failed nor been closed.
    *
-   * @return false only if the member must be restarted
+   * @return false if the condition is {@link Condition#FAILED} or {@link Condition#CLOSED}
    */
   public boolean live() {
     return condition != Condition.FAILED && condition != Condition.CLOSED;
   }
 
   /**
-   * Returns whether the member is the active leader, or follows a leader. A voter is not ready if
-   * the cluster ignores its vote, which happens after the voter has lost its state directory.
+   * Returns whether the member is ready: it is the active leader or follows a leader. The table in
+   * {@link ElectionHealth} lists the exceptions, such as a voter that has lost its state directory.
    *
    * @return true if the condition is {@link Condition#WELL}
    */
@@ -101,14 +101,15 @@ public record ElectionHealth(Condition condition, String detail) {
     /** The member has not been started. */
     NOT_STARTED,
     /**
-     * The member does not belong to a cluster yet, or has lost its stored vote and must join again.
+     * The member has not finished joining a cluster, or has lost its stored vote and must join
+     * again.
      */
     JOINING,
     /** No leader is known to the member. */
     NO_LEADER,
     /**
-     * Other members report a leader, but this member does not receive any messages from that
-     * leader.
+     * Other members report a leader, but this member has accepted no heartbeat for several election
+     * timeouts.
      */
     LEADER_UNHEARD,
     /** This member was elected but is not active, for example because it is handing over. */

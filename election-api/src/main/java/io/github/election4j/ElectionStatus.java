@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param memberId the id of the member that this status describes
  * @param group the name of the cluster
  * @param role the member's role
- * @param term the member's term; 0 before its first election
+ * @param term the member's term, at least 0
  * @param leader the leader, as known to the member; empty if no leader is known
  * @param active whether the member was the active leader at the time of the snapshot
  * @param leaseRemaining the time remaining on the member's lease; zero unless the member is the
@@ -26,20 +26,21 @@ import java.util.Optional;
  * @param leaseMargin the shortest remaining lease time at any renewal during this member's latest
  *     leadership. A further delay of this length would have ended the leadership. The margin is
  *     reset with each leadership, and is empty until that leadership has renewed its lease. If the
- *     lease has expired, the margin is zero
+ *     leadership ended because its lease expired, the margin is zero
  * @param configurationId the id of the configuration in effect at this member
  * @param members the members of the cluster, ordered by id; empty for a member that has not joined
  *     yet
  * @param peers the member's view of each other member, ordered by id
- * @param missingVoters how many more voters must respond before a leader can be elected; 0 while a
- *     leader is known, and while the member has not joined
- * @param diagnosis explains why the member has no leader, why the leader cannot reach the member,
- *     or which job a hand-over is waiting for, and what to do; empty otherwise. There is usually no
- *     leader immediately after startup, so wait a few election timeouts before you display the
- *     diagnosis
+ * @param missingVoters how many voters are missing for a quorum, in this member's view. The member
+ *     counts its own vote, if it has one, and the voters that are {@linkplain PeerStatus#isOfUse()
+ *     of use}. The number is 0 while a leader is known, and while {@code members} is empty
+ * @param diagnosis explains, for example, why the member has no leader, why the leader cannot reach
+ *     the member, or which job a hand-over is waiting for, with advice if there is any; empty if
+ *     there is nothing to explain, and after the member has stopped. There is usually no leader
+ *     immediately after startup, so wait a few election timeouts before you display the diagnosis
  * @param counters the counters since the member started
- * @param failure why the member has {@linkplain Role#FAILED failed}, and what to do; empty if it
- *     has not
+ * @param failure why the member has {@linkplain Role#FAILED failed}, with advice if there is any;
+ *     empty if it has not
  * @since 0.1
  */
 public record ElectionStatus(

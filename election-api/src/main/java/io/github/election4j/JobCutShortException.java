@@ -5,11 +5,12 @@
 package io.github.election4j;
 
 /**
- * Thrown by {@link Election#runJobIfLeader} if the job was interrupted, usually because the
- * leadership ended, so the job's work may be incomplete. A job that ignored the interrupt may
- * instead have committed all its work. The exception is unchecked, so that a framework such as
- * Spring rolls back an enclosing transaction. If the job threw an exception, {@link #getCause()}
- * returns that exception.
+ * Thrown by {@link Election#runJobIfLeader} if the job counts as interrupted, as that method
+ * defines. The usual cause is the end of the leadership, and the job's work may be incomplete. A
+ * job that ignored the interrupt may instead have committed all its work. The exception is
+ * unchecked, so that a framework such as Spring rolls back an enclosing transaction. If the job
+ * threw an exception, {@link #getCause()} returns that exception. If the job passes on the {@code
+ * JobCutShortException} of a nested call, the outer call throws that same exception.
  *
  * @since 0.1
  */

@@ -38,8 +38,8 @@ public interface JobStatus {
    * {@linkplain Schedule#withInitialDelay initial delay}, the time is no earlier than the end of
    * that delay.
    *
-   * @return the time; empty if the schedule has no further due time, or if the schedule has a fixed
-   *     delay that has not begun yet
+   * @return the time; empty if none is known, for example if the schedule has no further due time,
+   *     or has a fixed delay that has not begun yet
    */
   Optional<Instant> nextTick();
 
@@ -52,16 +52,16 @@ public interface JobStatus {
 
   /**
    * Returns the run that is in progress. After a leader has crashed, this method still returns that
-   * leader's run until the next leader has become active.
+   * leader's run until the next leader has become active and has updated the record.
    *
-   * @return the latest run, unless it has ended
+   * @return the latest run, unless it is recorded as ended
    */
   Optional<Run> running();
 
   /**
    * Returns the outcome of the most recent run that has ended. The outcome also becomes {@link
-   * Outcome#UNKNOWN} if the members do not know whether a later tick has run, as after a restart of
-   * all members.
+   * Outcome#UNKNOWN} if the members do not know whether a later tick has run, for example if a tick
+   * passes while all members of a persistent cluster are stopped.
    *
    * @return the outcome; empty if no run is known to have ended and no tick is in doubt
    */
@@ -123,17 +123,21 @@ public interface JobStatus {
    * @since 0.1
    */
   enum Outcome {
-    /**
-     * The job returned normally, and was not interrupted by a loss of leadership or a hand-over.
-     */
+    /** The job returned normally, and the run does not count as {@link #INTERRUPTED}. */
     SUCCEEDED,
-    /** The job threw an exception, and the run does not count as {@link #INTERRUPTED}. */
+    /**
+     * The job threw an exception or its thread could not be started, and the run does not count as
+     * {@link #INTERRUPTED}.
+     */
     FAILED,
     /**
-     * The job was interrupted, or the leader's lease ended before the job returned. With {@link
-     * Schedule#atLeastOnceWithin}, this outcome also applies to a run for which {@link
-     * ScheduledRun#isHandingOver()} returned true, that threw during a hand-over or while the JVM
-     * was shutting down, or whose thread could not be started.
+     * The library interrupted the job, or the leader's lease ended before the job returned. A run
+     * that throws an {@link Error} has failed even then. A manual run counts as interrupted in the
+     * cases that {@link Election#runJobIfLeader} describes.
+     *
+     * <p>With {@link Schedule#atLeastOnceWithin}, this outcome also applies to any run for which
+     * {@link ScheduledRun#isHandingOver()} returned true, that threw during a hand-over or while
+     * the JVM was shutting down, or whose thread could not be started.
      */
     INTERRUPTED,
     /**

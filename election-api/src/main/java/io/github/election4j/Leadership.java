@@ -38,19 +38,19 @@ public interface Leadership {
    * result may be out of date a moment later, so act on it immediately, and use the term as a
    * fencing token.
    *
-   * @return true while the lease is valid. Once this method has returned false, it never returns
-   *     true again, and the leadership ends
+   * @return true while the lease is valid and no hand-over has begun. Once this method has returned
+   *     false, it never returns true again, and the leadership ends
    */
   boolean isValid();
 
   /**
-   * Returns whether this leadership is ending in a hand-over, that is, whether this member is
-   * resigning, transferring the leadership or closing, and is waiting for its tasks. During a
-   * hand-over {@link #isValid()} returns false, but this member keeps its lease, so no other member
-   * can become active. This state lasts until the tasks and jobs have ended, and at most until the
-   * longest of their grace periods has expired. While this method returns true, an interrupted task
-   * may finish its current work, for example by flushing or committing, and a {@linkplain
-   * Election#runJobIfLeader job} should finish soon.
+   * Returns whether this leadership is ending in a hand-over. A leader hands over when it resigns,
+   * becomes ineligible or is closed, for example. During a hand-over {@link #isValid()} returns
+   * false, but this member keeps its lease, so no other member can become active. This state lasts
+   * while the member waits for its tasks and jobs, at most for the longest of their grace periods.
+   * An ineligible replica can remain in this state afterwards, in order to change the members.
+   * While this method returns true, an interrupted task may finish its current work, for example by
+   * flushing or committing, and a {@linkplain Election#runJobIfLeader job} should finish soon.
    *
    * <p>This method returns false if the leadership was lost, for example through a network failure
    * or a pause of the process. Another member may then already be active, and only the fencing
@@ -60,9 +60,9 @@ public interface Leadership {
    * <p>Each call checks the lease against the monotonic clock. This method is lock-free and never
    * blocks or throws.
    *
-   * @return true during a hand-over; false while the leadership is valid, after it was lost, and
-   *     once the lease has been released or has expired, or this member has stopped waiting for its
-   *     tasks
+   * @return true during a hand-over; false while the leadership is valid, after it was lost, once
+   *     the lease has been released or has expired, and once this member is no longer the elected
+   *     leader
    */
   default boolean isHandingOver() {
     return false;

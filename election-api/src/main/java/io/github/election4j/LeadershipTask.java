@@ -14,12 +14,12 @@ public interface LeadershipTask {
 
   /**
    * Does the leader's work. Each run has its own thread, which is a virtual thread unless {@link
-   * ElectionBuilder#platformThreads()} is set. The run starts when this member becomes the active
-   * leader, and is interrupted when the member stops being active. The task should then return
-   * within the task grace period; otherwise the lease is not released, and the next leader waits
-   * until the lease has expired, and then starts even if the task is still running. The task may
-   * block and may call any method of {@link Election}. A task that returns on its own does not run
-   * again in the same term.
+   * ElectionBuilder#platformThreads()} is set. A run starts while this member is the active leader,
+   * and is interrupted when the member stops being active. A hand-over defers the interrupt while
+   * the task is in a call to {@link Election#runJobIfLeader}. The task should return within the
+   * {@linkplain ElectionBuilder#taskGrace task grace period}, because the next leader can start
+   * even if the task is still running. The task may block and may call any method of {@link
+   * Election}. A task that returns on its own does not run again in the same term.
    *
    * <p>This description applies to {@link Election#whileLeader(LeadershipTask)} and its variants.
    * {@link Election#runJobIfLeader} runs this method on the calling thread, and has its own rules
@@ -37,7 +37,8 @@ public interface LeadershipTask {
    * @param leadership the leadership; never null
    * @throws Exception if the task fails. The exception is logged at ERROR, counted in {@link
    *     Election#tasks()} and handled according to the task's {@link OnFailure} policy, if it has
-   *     one. An exception thrown after the leadership has ended does not count as a failure
+   *     one. An exception thrown after the leadership has ended does not count as a failure; {@link
+   *     Election#whileLeader(LeadershipTask, OnFailure)} gives the whole rule
    */
   void run(Leadership leadership) throws Exception;
 }

@@ -10,7 +10,9 @@ import java.util.Optional;
 
 /**
  * Thrown if an operation that only the leader can perform is called on a member that is not the
- * leader. Call the operation on the member that {@link #leader()} returns.
+ * leader. A change of members also throws this exception if the leader is handing over, or loses
+ * the leadership during the change. Call the operation on the member that {@link #leader()}
+ * returns. If that is the same member, or no leader is known, wait for the next leader.
  *
  * @since 0.1
  */
@@ -23,7 +25,7 @@ public final class NotLeaderException extends ElectionException {
   /**
    * Creates an exception that identifies the current leader, if one is known.
    *
-   * @param message the detail message, which mentions the leader if it is known; not null
+   * @param message the detail message; not null
    * @param leader the leader, as known to this member; not null
    */
   public NotLeaderException(String message, Optional<Leader> leader) {

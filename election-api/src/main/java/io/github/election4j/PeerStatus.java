@@ -11,13 +11,13 @@ import java.util.Optional;
 
 /**
  * A member's view of another member (a peer), as part of {@link ElectionStatus}. A leader contacts
- * all members with each heartbeat. A follower that has a leader does not regularly contact the
- * other members, so the follower's view of its peers may be outdated even in a healthy cluster.
- * Immutable; no component is null.
+ * all members regularly. A follower that has a leader does not regularly contact the other members,
+ * so the follower's view of its peers may be outdated even in a healthy cluster. Immutable; no
+ * component is null.
  *
  * @param member the other member, with the address that requests are sent to
- * @param sinceContact the time since the last request or reply from the peer; empty if there has
- *     been none since this member started
+ * @param sinceContact the time since the last election message from the peer, such as a heartbeat
+ *     or a reply; empty if none has been recorded
  * @param roundTrip how long the peer takes to reply; empty if it has not replied yet
  * @param trouble why the peer cannot help to elect a leader; empty if no reason is known
  * @since 0.1
@@ -47,8 +47,8 @@ public record PeerStatus(
   }
 
   /**
-   * The round-trip time of requests to the peer. For a vote request, and for a heartbeat with a new
-   * configuration, the time includes the peer's disk write.
+   * The round-trip time of requests to the peer. The time can include the peer's disk write, for
+   * example for a vote request or a heartbeat with a new configuration.
    *
    * @param latest the round-trip time of the latest request that was answered
    * @param smoothed a moving average in which each new answer has a weight of one eighth
@@ -94,11 +94,17 @@ public record PeerStatus(
     TIMED_OUT,
     /** The host name in the peer's address cannot be resolved. */
     UNKNOWN_NAME,
-    /** The peer's address is unreachable. */
+    /**
+     * There is no route to the peer's host. An unreachable network is reported as {@link #OTHER}.
+     */
     NO_ROUTE,
     /** The peer's address belongs to a member of another group. */
     OTHER_GROUP,
-    /** The peer's address belongs to a different member. */
+    /**
+     * The peer's address belongs to a different member. A replica also reports this kind in place
+     * of {@link #FOUNDERS_DIFFER}, {@link #STALE_INCARNATION} and {@link #OTHER_DISK}, for example
+     * after the peer has restarted.
+     */
     OTHER_MEMBER,
     /** The peer has a different list of initial members. */
     FOUNDERS_DIFFER,

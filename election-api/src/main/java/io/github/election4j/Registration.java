@@ -13,9 +13,9 @@ package io.github.election4j;
 public interface Registration extends AutoCloseable {
 
   /**
-   * Ends the registration. Returns immediately, even if the registered code is still running.
-   * Idempotent; never throws. May be called from any thread, from the registered code itself, and
-   * after the {@code Election} has been closed.
+   * Ends the registration. Does not wait for the registered code to end. Idempotent; never throws.
+   * May be called from any thread, from the registered code itself, and after the {@code Election}
+   * has been closed.
    */
   @Override
   void close();

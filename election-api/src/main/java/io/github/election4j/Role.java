@@ -25,9 +25,9 @@ public enum Role {
    */
   LEADER,
   /**
-   * The member follows the leader but has no vote. The member is configured as an observer, has not
-   * been made a voter yet, was removed from the cluster, or has lost its state directory and thus
-   * its vote.
+   * The member has no vote, and follows the leader if there is one. For example, the member is
+   * configured as an observer, has not been made a voter yet, was removed from the cluster, or has
+   * lost its state directory and thus its vote.
    */
   OBSERVER,
   /** The member is closed and takes no part in elections. This is a terminal role. */

@@ -115,10 +115,9 @@ public final class Schedule {
    * Quartz, call {@code setTimeZone} with the argument's zone in each call.
    *
    * <p>The function may add a duration to its argument, as {@code after.plusDays(3)} does. The
-   * resulting ticks are not at fixed times: they depend on when a leader first scheduled the job,
-   * and they shift whenever ticks are missed. For fixed times, use {@link #every}. A schedule whose
-   * last tick has passed is accepted and a message is logged, but a schedule that has had no tick
-   * since 1970 is refused.
+   * resulting ticks are not at fixed times: they depend on when the job was registered, and they
+   * can shift if ticks are missed. For fixed times, use {@link #every}. A schedule whose last tick
+   * has passed is accepted, but a schedule that has no tick at all from 1970 onwards is refused.
    *
    * @param next returns the first tick that is strictly later than its argument, even if the
    *     argument is itself a tick, or null if there is none. The function must return quickly, and
@@ -149,7 +148,7 @@ public final class Schedule {
   /**
    * Returns a schedule with a delay from the end of each run to the start of the next, which suits
    * polling. Each new leader runs the job without waiting for that delay, so frequent deployments
-   * cannot starve the job.
+   * cannot starve the job. An {@linkplain #withInitialDelay initial delay} still applies.
    *
    * @param delay 0 to 100 years
    * @return the schedule
@@ -166,8 +165,9 @@ public final class Schedule {
 
   /**
    * Returns a copy of this schedule with an initial delay. A member does not start a run until the
-   * delay has passed since the member registered the job. If a tick falls within the delay, the job
-   * runs late.
+   * delay has passed since the member registered the job. If a tick falls within the leader's
+   * delay, the job runs late. The delay does not apply to a {@linkplain Election#runJobIfLeader
+   * manual run}.
    *
    * @param time 0 to 100 years; by default 0
    * @return the modified copy
@@ -182,18 +182,21 @@ public final class Schedule {
    * finished run for that tick. The repeated run has the same {@link ScheduledRun#scheduledTime()}.
    *
    * <p>A run that returns or throws has finished, so <b>a run that throws an exception is not
-   * retried.</b> A run counts as unfinished if it was killed or interrupted, if it ended after the
-   * lease, if it called {@link ScheduledRun#isHandingOver()} and the result was true, if it threw
-   * an exception during a hand-over or while the JVM was shutting down, or if its thread could not
-   * be started. To let a run finish in a shutdown, {@linkplain ElectionBuilder#handOverOnShutdown
-   * close the election before anything that the job uses}.
+   * retried.</b> A run counts as unfinished if its end was not reported, as after a crash, or if
+   * its outcome is {@link JobStatus.Outcome#INTERRUPTED}. That outcome includes a run that threw an
+   * exception during a hand-over or while the JVM was shutting down, and a run for which {@link
+   * ScheduledRun#isHandingOver()} returned true. To let a run finish in a shutdown, {@linkplain
+   * ElectionBuilder#handOverOnShutdown close the election before anything that the job uses}.
    *
    * <p>The job must tolerate a second run of a tick. Without a state directory, the records are
-   * lost when all members restart at the same time, so the leader repeats the latest tick after
+   * lost when all members restart at the same time, so the leader can repeat the latest tick after
    * such a restart even if its run had finished. For the same reason, a newly deployed job runs its
-   * latest tick, if that tick is no older than {@code time}. If the leader crashes during three
-   * runs of a tick, the tick is abandoned with a warning, because the job may be the cause of the
-   * crashes. A run that is only interrupted, as by the loss of the lease, is repeated until {@code
+   * latest tick, if that tick is no older than {@code time}.
+   *
+   * <p>If the records show three runs of a tick whose end was not reported, the tick is abandoned
+   * with a warning, because the job may be the cause. This happens if the leader crashes, pauses or
+   * is cut off from the other members during each of the runs. A run that is reported as
+   * interrupted, as in a hand-over, does not count toward this limit, and is repeated until {@code
    * time} has passed or the next tick is due.
    *
    * <p><b>A run that ignores its interrupt can overlap the repetition:</b> see {@link

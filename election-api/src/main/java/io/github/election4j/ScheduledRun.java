@@ -21,9 +21,9 @@ public interface ScheduledRun {
   long term();
 
   /**
-   * Returns the time at which this run was due. For a schedule with ticks, this time is the same on
-   * all members, even if the run is late, so it can serve as an idempotency key. If several ticks
-   * were missed, the result is the latest missed tick.
+   * Returns the time at which this run was due. For a schedule with ticks at fixed times, this time
+   * is the same on all members, even if the run is late, so it can serve as an idempotency key. If
+   * several ticks were missed, the result is the latest missed tick.
    *
    * @return the tick, or the run's start time if the schedule has a fixed delay
    */
@@ -34,24 +34,24 @@ public interface ScheduledRun {
    * true during a hand-over until the run is interrupted, because the next leader waits for this
    * run.
    *
-   * <p><b>An interrupt only asks a run to stop.</b> A run that ignores it, as JDBC does on a
-   * platform thread, can overlap the next leader's repetition or next tick. In a shutdown, such a
-   * run can continue until the process ends. So call this method before each step, and throw an
-   * exception if the result is false. The lease can also end during a step, so let the store check
-   * {@link #term()} in each transaction.
+   * <p><b>An interrupt only asks a run to stop.</b> A run that ignores it, as many JDBC drivers do
+   * on a platform thread, can overlap the next leader's repetition or next tick. In a shutdown,
+   * such a run can continue until the process ends. So call this method before each step, and throw
+   * an exception if the result is false. The lease can also end during a step, so let the store
+   * check {@link #term()} in each transaction.
    *
    * @return false if the lease is lost, or if the library has interrupted this run
    */
   boolean isValid();
 
   /**
-   * Returns whether the next leader is waiting for this run. If so, a long run should stop early if
-   * it can.
+   * Returns whether a hand-over is waiting for this run. If so, a long run should stop early if it
+   * can.
    *
    * <p>With {@link Schedule#atLeastOnceWithin}, once this method has returned true, the run counts
    * as interrupted regardless of how it ends, and the next leader repeats the run's tick within the
-   * limits of that option. Without that option, a run that returns early counts as a success, and
-   * the remaining work waits for the next tick.
+   * limits of that option. Without that option, a run that returns early, while {@link #isValid()}
+   * is still true, counts as a success, and the remaining work waits for the next run.
    *
    * @return true during a hand-over: see {@link Leadership#isHandingOver()}
    */

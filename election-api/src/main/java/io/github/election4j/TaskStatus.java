@@ -18,10 +18,11 @@ import java.util.Optional;
  *     that an {@link OnFailure} policy imposes after a failure; for the rest of the leadership
  *     after a task without such a policy has failed; and while the latest run of any job, or the
  *     function of its schedule, has failed in the current leadership. The end of the leadership
- *     resets this value, except during the delay of {@link OnFailure#resign()}. All calls to {@link
+ *     resets this value, except during the delay of {@link OnFailure#resign()}. A task or scheduled
+ *     job no longer counts once its registration is closed. All calls to {@link
  *     Election#runIfLeader} count as a single job
- * @param hanging whether a run is still in progress although the leadership has ended and the task
- *     grace period has expired
+ * @param hanging whether a run is still in progress although the leadership has ended and the run's
+ *     {@linkplain ElectionBuilder#taskGrace grace period} has expired
  * @param lastFailure the exception of the latest failure
  * @since 0.1
  */
