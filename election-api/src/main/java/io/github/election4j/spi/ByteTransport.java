@@ -49,19 +49,20 @@ public interface ByteTransport extends TransportProvider {
    * election} command sends requests but does not serve any.
    *
    * <p>While calls to an address keep coming, the transport must try to connect at least every half
-   * second, however long the address has been down. Otherwise a returning member stays unready, and
-   * a member that has lost its disk can form a second cluster. So limit both the client's back-off
-   * and its connect timeout, because an attempt stays pending if the address drops packets. With
-   * gRPC, build the channel with {@code withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 500)}, and
-   * call {@code channel.resetConnectBackoff()} first if the channel's state is {@code
-   * TRANSIENT_FAILURE}.
+   * second, however long the address has been down. Otherwise a returning member can stay unready
+   * for longer, and a member that has lost its disk can form a second cluster. So limit both the
+   * client's back-off and its connect timeout, because an attempt stays pending if the address
+   * drops packets. With gRPC, build the channel with {@code
+   * withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 500)}, and call {@code
+   * channel.resetConnectBackoff()} first if the channel's state is {@code TRANSIENT_FAILURE}.
    *
    * @param address the receiver's address, as in the list of members. Resolve the address in each
    *     call, because a host name can move to another machine
    * @param request the bytes for the receiver's {@link Handler}
    * @param timeout how long the library waits for the reply; positive
    * @return the bytes that the handler returned; null if no reply arrived
-   * @throws Exception if no reply arrived. Operators see the exception's message
+   * @throws Exception if no reply arrived. The exception's message can appear in logs and status
+   *     reports
    */
   byte[] call(String address, byte[] request, Duration timeout) throws Exception;
 
@@ -71,20 +72,21 @@ public interface ByteTransport extends TransportProvider {
    * this method if they have the same address and the same {@linkplain #name transport name}.
    *
    * <p><b>The library assumes that requests can arrive once this method has returned,</b> so start
-   * a shared server before the {@code Election}. A member that has lost its disk waits only a few
-   * seconds for a call from its cluster, and may then form a second cluster. The Spring starter
-   * counts that wait from when the servers of the context have started.
+   * a shared server before the {@code Election}. An initial member that has lost its disk waits
+   * only a limited time for a call from its cluster, and may then form a second cluster. For the
+   * {@code Election} that it creates, the Spring starter counts that wait from when the servers of
+   * the context have started.
    *
    * <p><b>Fail if another process already serves the address,</b> if the transport can detect this.
-   * Two processes with the same address act as the same member, so two leaders can be active.
+   * Two processes with the same address can act as the same member, so two leaders can be active.
    *
    * @param address this member's address
    * @param handler answers the requests. The handler may block, so give each request its own
-   *     thread. A request must not queue for the application's worker threads, or slow requests
+   *     thread. A request must not queue for the application's worker threads, or slow requests can
    *     cause a failover
    * @return a handle whose {@code close} method stops serving and frees the address within a
    *     second; never null. The library closes the handle once, when the last {@code Election} at
-   *     the address is closed
+   *     the address is closed or has moved to another address
    * @throws Exception if the address cannot be served
    */
   AutoCloseable serve(String address, Handler handler) throws Exception;
@@ -92,8 +94,9 @@ public interface ByteTransport extends TransportProvider {
   /**
    * Returns the size of the largest request or reply that this transport can carry. The library
    * never sends a larger message. A small limit restricts the number of members, because the member
-   * list must fit into one message: a longer list is refused, a further replica waits for room, and
-   * replicas form no new cluster while too many are listed. All members must have the same limit.
+   * list must fit into one message. A list of initial members that is too long is refused, and so
+   * is a change that would make the list too long. A further replica waits for room, and replicas
+   * form no new cluster while too many are listed. All members must have the same limit.
    *
    * @return a constant size of at least {@link #MIN_MESSAGE_BYTES}; by default {@link
    *     WireLimits#MAX_MESSAGE_BYTES}
@@ -122,8 +125,9 @@ public interface ByteTransport extends TransportProvider {
   interface Handler {
 
     /**
-     * Answers a request from an unauthenticated caller. Such a caller can pose as any member, so
-     * the receiving member logs one warning. The caller may not send admin commands.
+     * Answers a request from an unauthenticated caller. Such a caller can pose as any member, so a
+     * member logs a warning when it first receives another member's request in this way. The caller
+     * may not send admin commands.
      *
      * @param request the received bytes; not null
      * @return as {@link #handle(byte[], Caller)}

@@ -13,11 +13,11 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A transport that also carries {@linkplain Envelope envelopes}. This interface is optional,
  * because leader election does not use envelopes. However, members whose transport does not
- * implement this interface do not keep records of their {@linkplain
- * io.github.election4j.Election#schedule scheduled jobs}, so a failover can lose or repeat a tick,
- * and a job that uses {@code atLeastOnceWithin} runs again after each hand-over even if it had
- * finished. Such a member logs a warning when its first job is scheduled. A {@link ByteTransport}
- * carries envelopes without implementing this interface.
+ * implement this interface cannot share the records of their {@linkplain
+ * io.github.election4j.Election#schedule scheduled jobs}, so a change of leader can lose or repeat
+ * a tick, and a job that uses {@code atLeastOnceWithin} can run again on the new leader even if it
+ * had finished. Such a member logs a warning when its first job is scheduled. A {@link
+ * ByteTransport} carries envelopes without implementing this interface.
  *
  * <p>An implementation passes envelopes from other members to {@link RequestHandler#exchange}, with
  * the same {@link RequestHandler.Origin} that it uses for requests from those members. An envelope
@@ -38,7 +38,7 @@ public interface EnvelopeTransport extends Transport {
    * @return a future for the reply, which may complete on any thread. The future fails with {@link
    *     UnsupportedOperationException} if the other member is known not to accept envelopes,
    *     because that member runs an early pre-release version (previews 1 to 6) or its handler has
-   *     failed with that exception. Whenever {@link #call} would throw, the future fails with a
+   *     failed with that exception. If no reply arrives for another reason, the future fails with a
    *     different exception
    */
   CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout);
@@ -46,8 +46,8 @@ public interface EnvelopeTransport extends Transport {
   /**
    * Returns the size of the largest message, as encoded by {@link
    * io.github.election4j.wire.WireCodec}, that this transport can carry. The engine keeps its
-   * envelopes within this size, and accepts no more members than fit into one message. A wrapper
-   * around a transport must return the wrapped transport's value.
+   * envelopes within this size, and refuses a change that would make the member list too long for
+   * one message. A wrapper around a transport must return the wrapped transport's value.
    *
    * @return a constant size of at least 1,000; by default {@link WireLimits#MAX_MESSAGE_BYTES}
    */

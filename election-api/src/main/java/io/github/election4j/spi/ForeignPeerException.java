@@ -9,8 +9,9 @@ import java.io.IOException;
 
 /**
  * Thrown if the member that replies at an address is not the expected member. A transport that can
- * detect the mismatch throws this exception from {@link Transport#call}; the caller's {@linkplain
- * PeerStatus status} then reports the problem.
+ * detect the mismatch throws this exception from {@link Transport#call}, either directly or as a
+ * cause of another {@link IOException}; the caller's {@linkplain PeerStatus status} then reports
+ * the problem.
  *
  * @since 0.1
  */

@@ -15,13 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * A transport that sends requests and replies without blocking, on a few threads of its own.
- * Renewing the lease then does not depend on any other thread: the thread that creates a heartbeat
- * also writes it to the network, and the thread that reads the reply also delivers the reply.
+ * A transport that sends requests and replies without blocking, on a few threads of its own. The
+ * engine then needs no thread for each request that it sends. The thread that creates a heartbeat
+ * can also write it to the network, and the thread that reads the reply can also deliver the reply.
  *
- * <p>This interface is optional: {@link Transport#call} and {@link Transport#close} are sufficient
- * for leader election. The rules that {@link #peersChanged} and {@link #close} specify for calls
- * also apply to requests sent with {@link #send}.
+ * <p>This interface is optional: a plain {@link Transport} is sufficient for leader election. The
+ * rules that {@link #peersChanged} and {@link #close} specify for calls also apply to requests sent
+ * with {@link #send}.
  *
  * <p>Such a transport passes requests from other members to {@link RequestHandler#receive} instead
  * of {@link RequestHandler#handle}. If the transport's threads have died, the transport calls
@@ -34,10 +34,10 @@ public interface NonBlockingTransport extends Transport {
 
   /**
    * Sends a request and returns without blocking. The method does not wait for a connection, a name
-   * service, a congested network or another caller. The receiver gets the result exactly once: on a
-   * thread of the transport, on the calling thread if the request fails at once, or on the thread
-   * that closes the transport. The transport holds no lock during that call, so a receiver may send
-   * requests or close the transport.
+   * service, a congested network or the reply to another request. The receiver gets the result
+   * exactly once: on a thread of the transport, on the calling thread if the request fails at once,
+   * or on the thread that closes the transport. The transport holds no lock during that call, so a
+   * receiver may send requests or close the transport.
    *
    * <p>May be called from any thread, even before {@link #serve}. The method ignores the calling
    * thread's interrupt status and does not clear it; an interrupt does not affect other requests.
@@ -48,7 +48,7 @@ public interface NonBlockingTransport extends Transport {
    * @param timeout how long to wait for the reply in total, including the time to connect;
    *     positive. A timeout may be reported some milliseconds late
    * @param receiver receives the reply, or an IOException in the cases in which {@link
-   *     Transport#call} would throw; not null
+   *     Transport#call} would throw an IOException; not null
    * @throws IllegalArgumentException if the timeout is not positive
    */
   void send(Member member, Request request, Duration timeout, ReplyReceiver receiver);

@@ -11,8 +11,8 @@ import java.time.Duration;
 /**
  * Receives the result of {@link NonBlockingTransport#send}: exactly one of {@link #replied(Reply)},
  * {@link #replied(Reply, Runnable)} and {@link #failed} is called, once. The caller is often the
- * thread that reads all replies, so no method may block. If a method throws, the exception is
- * logged and otherwise ignored.
+ * thread that reads all replies, so no method may block. If a method that receives a result throws,
+ * the transport logs the exception and otherwise ignores it.
  *
  * <p>A leader repeatedly sends the same heartbeat and gets the same reply. As an optimization, a
  * transport may resend such a request periodically on the leader's behalf, and combine the repeated
@@ -33,8 +33,8 @@ public interface ReplyReceiver {
   /**
    * Reports that no reply will arrive.
    *
-   * @param reason a timeout, an unreachable peer, a refusal, an unexpected answer, or a closed
-   *     transport; its message is human-readable; not null
+   * @param reason the cause, for example a timeout, an unreachable peer, a refusal, an unexpected
+   *     answer, or a closed transport; its message is human-readable; not null
    */
   void failed(IOException reason);
 
@@ -65,19 +65,19 @@ public interface ReplyReceiver {
 
   /**
    * Reports that the transport has resent this request, and that the other member has confirmed the
-   * request again. A leader extends its lease in response to this call, so a transport must uphold
-   * the guarantee of {@link RequestHandler.Answer#replyAgain}.
+   * request again. A leader can extend its lease in response to this call, so a transport must
+   * uphold the guarantee of {@link RequestHandler.Answer#replyAgain}.
    *
    * @param sentNanos {@link System#nanoTime}, read before the request was resent
    */
   default void repliedAgain(long sentNanos) {}
 
   /**
-   * Reports that the transport has stopped resending this request, because the other member has
-   * cancelled the resending or no longer confirms the request, or because the connection was lost.
-   * Until this call, the leader relies on the transport, and normally sends that member a heartbeat
-   * itself only if the content has changed. This method is not called if this receiver has stopped
-   * the resending itself.
+   * Reports that the transport has stopped resending this request, for example because the other
+   * member has cancelled the resending or no longer confirms the request, or because the connection
+   * was lost. Until this call, the leader relies on the transport, and normally sends that member a
+   * heartbeat itself only if the content has changed. This method is not called if this receiver
+   * has stopped the resending itself.
    */
   default void repliesNoMore() {}
 }

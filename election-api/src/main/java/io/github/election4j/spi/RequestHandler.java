@@ -22,10 +22,9 @@ import java.util.concurrent.CompletableFuture;
 public interface RequestHandler {
 
   /**
-   * Answers a request. This method may block. A peer's request takes about as long as an fsync, and
-   * an admin command ({@link io.github.election4j.wire.ControlRequest}) blocks until the command
-   * has been carried out, which may take seconds. A transport should therefore call this method
-   * from several threads concurrently.
+   * Answers a request. This method may block. A peer's request can take as long as a disk write,
+   * and an admin command ({@link io.github.election4j.wire.ControlRequest}) can take seconds. A
+   * transport should therefore call this method from several threads concurrently.
    *
    * @param request the request, already checked by the codec; not null
    * @param origin the source of the request; not null
@@ -39,9 +38,9 @@ public interface RequestHandler {
 
   /**
    * Accepts a request and returns without blocking. This method is for non-blocking transports,
-   * which call it on the thread that reads all requests. The reply is passed to {@code answer}
-   * exactly once, from any thread, possibly before this method returns. If this method throws, the
-   * request is treated as refused.
+   * which call it on the thread that reads all requests. The reply or a refusal is passed to {@code
+   * answer} exactly once, from any thread, possibly before this method returns. If this method
+   * throws, the request is treated as refused.
    *
    * <p>The default implementation calls {@link #handle} on a separate thread.
    *
@@ -60,9 +59,9 @@ public interface RequestHandler {
    *
    * @param request the envelope, already checked by the codec; not null
    * @param origin the source of the envelope; not null
-   * @return a future for the reply, which may complete on any thread. If the future fails with
-   *     {@link UnsupportedOperationException}, the transport reports that exception to the caller.
-   *     Any other failure means that the envelope was refused
+   * @return a future for the reply, which may complete on any thread; never null. If the future
+   *     fails with {@link UnsupportedOperationException}, the transport reports that exception to
+   *     the caller. Any other failure means that the envelope was refused
    */
   default CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
     return CompletableFuture.failedFuture(
@@ -75,10 +74,10 @@ public interface RequestHandler {
    * method at most once, on the failed thread, <em>before</em> the transport stops listening. A
    * transport that cannot fail in this way never calls this method.
    *
-   * <p>The method returns when the member has stopped being active and its tasks have ended, or
-   * when the member's lease would have expired. The method may therefore block for one lease
-   * duration, or for two if the member is unresponsive. Do not call this method from within {@code
-   * send} or {@code peersChanged}, which run on threads shared by all {@code Election} instances.
+   * <p>The method waits until the member has stopped being active and its tasks have ended. It
+   * gives up after one lease duration, by which time the member's lease has expired, or after two
+   * if the member is unresponsive. Do not call this method from within {@code send} or {@code
+   * peersChanged}, which can run on threads shared by all {@code Election} instances.
    *
    * @param reason a description of the failure; not null
    */
@@ -98,10 +97,10 @@ public interface RequestHandler {
 
   /**
    * Reports that a connection with a peer has been re-established, after the peer was reported to
-   * {@link #suspect} or a connection was lost. This call clears the suspicion, and the member sends
-   * its configuration to the peer. Returns immediately. A transport that {@linkplain ReplyReceiver
-   * resends requests} must call this method, because a leader rarely sends heartbeats to a
-   * suspected peer as long as the transport is resending heartbeats to the other peers.
+   * {@link #suspect} or a connection was lost. This call lets the member contact the peer again
+   * without delay. Returns immediately. A transport that {@linkplain ReplyReceiver resends
+   * requests} must call this method, because a leader can postpone its heartbeats to a suspected
+   * peer while the transport is resending heartbeats to the other peers.
    *
    * @param memberId the id of the peer; not null
    */
@@ -195,8 +194,8 @@ public interface RequestHandler {
 
     /**
      * Computes the reply on a thread that may block, and sends the reply. The default
-     * implementation uses a virtual thread. A transport that tracks its threads starts a thread of
-     * its own, which {@link Transport#close} interrupts and waits for.
+     * implementation uses a virtual thread. A transport can override this method to use a thread of
+     * its own, which {@link Transport#close} can then interrupt and wait for.
      *
      * @param work returns the reply, or refuses like {@link RequestHandler#handle}; not null
      */
@@ -242,7 +241,7 @@ public interface RequestHandler {
    *
    * @param address the address, as human-readable text
    * @param loopback whether the request came from the same machine, without a network. False if the
-   *     transport cannot be sure, because loopback callers may send admin commands
+   *     transport cannot be sure, because loopback callers may send admin commands by default
    * @param speaker the peer on the connection; the handler refuses a request that claims a
    *     different sender
    * @since 0.1

@@ -137,8 +137,9 @@ public final class ServedHandler {
   }
 
   /**
-   * Notifies the handler, if a handler is set, that the transport has failed permanently: see
-   * {@link RequestHandler#failed}. Blocks until the handler returns.
+   * Notifies the handler that the transport has failed permanently: see {@link
+   * RequestHandler#failed}. Blocks until the handler returns. Does nothing before {@link #serve}
+   * and after {@link #close}.
    *
    * @param reason a description of the failure; not null
    */

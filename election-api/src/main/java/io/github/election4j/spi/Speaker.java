@@ -45,8 +45,8 @@ public sealed interface Speaker {
    *
    * @param memberIds the authenticated member ids; empty for an operator's request; not null
    * @param operator whether the peer is an authenticated operator, who may send admin commands to a
-   *     member with {@code allow-admin tls}; a member's certificate does not authenticate an
-   *     operator
+   *     member with {@code allow-admin tls}; being authenticated as a member does not make a peer
+   *     an operator
    * @since 0.1
    */
   record Proved(Set<String> memberIds, boolean operator) implements Speaker {

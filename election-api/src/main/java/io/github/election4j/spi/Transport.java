@@ -17,13 +17,15 @@ import java.util.Map;
  * thread-safe.
  *
  * <p>A {@link ByteTransport} is easier to write. Implement this interface directly only if you need
- * higher performance or want to report {@linkplain Evidence evidence} of a crash. If you do, or if
- * you wrap another transport, also implement {@link EnvelopeTransport}, which scheduled jobs need.
+ * more, such as higher performance or the ability to report {@linkplain Evidence evidence} of a
+ * crash. If you do, or if you wrap another transport, also implement {@link EnvelopeTransport},
+ * which carries the records of scheduled jobs.
  *
  * <p>A transport retries an unreachable peer on the next call, with a backoff of at most half a
- * second after the failed attempt. A member that bootstraps a cluster relies on this bound. Such a
- * member may have lost its record of an existing cluster, so it gives that cluster's leader time to
- * make contact. That wait allows half a second for the backoff, plus the time for two calls.
+ * second after the failed attempt. A member that bootstraps a cluster from a list of initial
+ * members relies on this bound. Such a member may have lost its record of an existing cluster, so
+ * if some initial members do not answer, it gives that cluster's leader time to make contact. That
+ * wait allows only half a second for the backoff.
  *
  * @since 0.1
  */
@@ -39,9 +41,9 @@ public interface Transport extends AutoCloseable {
   void serve(RequestHandler handler);
 
   /**
-   * Sends a request and waits for its reply. Blocks the calling thread for at most the timeout. The
-   * engine normally calls this method on a virtual thread, but uses platform threads while virtual
-   * threads are starved. May be called before {@link #serve}.
+   * Sends a request and waits for its reply. Stops waiting when the timeout has passed. The engine
+   * may call this method on a virtual thread or a platform thread. May be called before {@link
+   * #serve}.
    *
    * @param member the member to send the request to; its address is resolved again for each new
    *     connection; not null
@@ -49,11 +51,11 @@ public interface Transport extends AutoCloseable {
    *     io.github.election4j.wire.WireLimits#MAX_MESSAGE_BYTES} refuses a larger request at once
    * @param timeout how long to wait in total, including the time to connect; positive
    * @return the reply; never null
-   * @throws IOException if no reply arrived: the timeout has passed (any IOException is acceptable;
-   *     it need not be a {@link java.net.SocketTimeoutException} or an {@link
-   *     java.io.InterruptedIOException}); the peer is unreachable, refused the request, or sent
-   *     something other than a reply to this request; or this transport is closed, before or during
-   *     the call
+   * @throws IOException if no reply arrived, for example because the timeout has passed (any
+   *     IOException is acceptable; it need not be a {@link java.net.SocketTimeoutException} or an
+   *     {@link java.io.InterruptedIOException}); the peer is unreachable, refused the request, or
+   *     sent something other than a reply to this request; or this transport is closed, before or
+   *     during the call
    * @throws InterruptedException if the calling thread is interrupted before or while it waits; the
    *     request may have been sent
    */
@@ -71,11 +73,11 @@ public interface Transport extends AutoCloseable {
   default void peersChanged(java.util.Collection<Member> peers) {}
 
   /**
-   * Returns this transport's counters for operators, such as the number of connections and refusals
-   * since the transport was opened. Each counter has a fixed, short name of lower-case words joined
-   * by hyphens. A count never decreases, but a value may also be a gauge, such as the time at which
-   * a certificate expires. Returns without blocking, even after {@link #close()}. The default
-   * implementation has no counters.
+   * Returns this transport's counters for operators, such as the number of connections and
+   * refusals. Each counter has a fixed, short name of lower-case words joined by hyphens. A count
+   * never decreases, but a value may also be a gauge, such as the time at which a certificate
+   * expires. Returns without blocking, even after {@link #close()}. The default implementation has
+   * no counters.
    *
    * @return names and values, in display order; never null
    */
@@ -86,7 +88,7 @@ public interface Transport extends AutoCloseable {
   /**
    * Closes the transport. A transport may stop listening only in this method, or after its call to
    * {@link RequestHandler#failed} has returned. Until then the transport must not refuse
-   * connections, because peers would conclude that the member is dead while it may still be active.
+   * connections, because peers could conclude that the member is dead while it may still be active.
    *
    * <p>When this method returns, the handler is not called again. The address is free and the
    * transport's threads terminate, unless another open transport shares them. Every pending and

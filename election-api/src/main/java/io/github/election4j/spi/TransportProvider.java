@@ -18,9 +18,9 @@ import java.util.Set;
  * either found by {@code ServiceLoader}, or passed to {@link
  * io.github.election4j.ElectionBuilder#transport(TransportProvider)}.
  *
- * <p>To be found by {@code ServiceLoader}, an implementation needs a public constructor without
- * arguments, and an entry in its module's {@code provides} clause and, for the class path, in
- * {@code META-INF/services}. All methods are thread-safe.
+ * <p>To let {@code ServiceLoader} find an implementation, give it a public constructor without
+ * arguments. Name it in {@code META-INF/services} for the class path, and in the {@code provides}
+ * clause of its module declaration for the module path. All methods are thread-safe.
  *
  * @since 0.1
  */
@@ -34,8 +34,8 @@ public interface TransportProvider {
   String name();
 
   /**
-   * Describes this transport for a member's first log line, in particular whether the transport is
-   * encrypted. This method must not block.
+   * Describes this transport for the line that a member logs when it starts, in particular whether
+   * the transport is encrypted. This method must not block.
    *
    * @return for example {@code socket with TLS}; by default the {@link #name()}; never null
    */
@@ -59,8 +59,9 @@ public interface TransportProvider {
   /**
    * Resolves addresses, so that the builder can detect two members with the same destination under
    * two names, such as {@code localhost} and {@code 127.0.0.1}. The builder calls this method for
-   * the initial members of a cluster if their addresses are valid. May block during name lookups,
-   * for one or two seconds at most. By default each address is its own destination.
+   * the initial members of a cluster unless it has found other errors in that list. May block
+   * during name lookups, for one or two seconds at most. By default each address is its own
+   * destination.
    *
    * @param addresses the addresses of all members; not null
    * @return a map from each address to all its destinations, where equal strings mean the same

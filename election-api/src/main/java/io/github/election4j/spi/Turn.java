@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Lets a transport batch the messages that a thread sends each time it wakes up. An instance
- * represents the work of one wake-up, which is called a <em>turn</em>. In a turn, the thread runs
- * all due timers or reads all received messages, often for many groups. At the end of the turn, a
+ * represents the work of one wake-up, which is called a <em>turn</em>. In a turn, the thread may,
+ * for example, run the timers of many groups or read their messages. At the end of the turn, a
  * transport can send all messages for the same remote process in one batch.
  *
- * <p>The engine marks each turn by running the work inside {@link #take}. A transport that sends
- * each message immediately can ignore this class.
+ * <p>The engine or a transport marks a turn by running the work inside {@link #take}. A transport
+ * that sends each message immediately can ignore this class.
  *
  * @since 0.1
  */

@@ -3,12 +3,12 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * The service provider interfaces. Applications do not need any of these types.
+ * The service provider interfaces. Most applications do not need any of these types.
  *
  * <h2>For transports</h2>
  *
  * <p>Implement {@link io.github.election4j.spi.ByteTransport}: one method sends bytes, and another
- * method receives them. No other type in this package is needed.
+ * method receives them. The library provides the rest of the transport.
  *
  * <p>A transport that needs higher performance, or that detects crashed peers, works with message
  * objects instead of bytes. Such a transport implements {@link
@@ -38,8 +38,8 @@
  * <h2>For monitoring plug-ins</h2>
  *
  * <p>Implement {@link io.github.election4j.spi.ElectionObserverProvider} and {@link
- * io.github.election4j.spi.ElectionObserver}, which receives each {@link
- * io.github.election4j.spi.Observation}.
+ * io.github.election4j.spi.ElectionObserver}, which receives a member's {@linkplain
+ * io.github.election4j.spi.Observation observations}.
  *
  * <h2>For the library itself</h2>
  *
