@@ -14,7 +14,8 @@ import java.util.Set;
 
 /**
  * The implementation behind {@link Election}: starts members and manages their state directories.
- * {@link io.github.election4j.ElectionBuilder#start()} finds the engine with {@code ServiceLoader}.
+ * The builder finds the engine with {@code ServiceLoader}, unless it is {@linkplain
+ * io.github.election4j.ElectionBuilder#engine given one}.
  *
  * @since 0.1
  * @hidden
@@ -77,8 +78,9 @@ public interface ElectionEngine {
    *
    * @param plan the new members, checked by the caller; not null
    * @return the recovered state
-   * @throws ElectionException if the directory is in use, does not contain a vote record, does not
-   *     belong to any of the members, or cannot be read or written; nothing was changed
+   * @throws ElectionException if the directory holds several groups, or cannot be recovered, for
+   *     example because it is in use, does not contain a vote record, does not belong to any of the
+   *     members, or cannot be read or written
    */
   Recovered recover(RecoveryPlan plan) throws ElectionException;
 
@@ -89,7 +91,8 @@ public interface ElectionEngine {
    * @param plan the new members, checked by the caller; not null
    * @param groups the groups to recover; empty for all groups in the directory; not null
    * @return the recovered states, ordered by group
-   * @throws ElectionException as for {@link #recover}, or if the directory has no record of a group
+   * @throws ElectionException if the directory cannot be recovered, if it has no record of one of
+   *     the groups, or if this engine supports only one group
    */
   default List<Recovered> recoverGroups(RecoveryPlan plan, Set<String> groups)
       throws ElectionException {

@@ -12,10 +12,11 @@ import java.time.Instant;
  * a vote. Created by an {@link ElectionObserverProvider}.
  *
  * <p>A plug-in has its own platform thread. All of the plug-in's methods are called on that thread,
- * one at a time, in the order of the observations. A plug-in may block, which delays only the
- * delivery of later observations to the same plug-in. If too many observations are queued, some are
- * {@linkplain Observation.LeftOut dropped}. If a plug-in throws, the exception is logged and
- * delivery continues with the next observation. A plug-in never delays an election.
+ * one at a time, in the order of the observations. A plug-in may block. Later observations for that
+ * plug-in then wait, and so does {@link io.github.election4j.Election#close()}, up to its time
+ * limit. If too many observations are queued, some are {@linkplain Observation.LeftOut dropped}. If
+ * a plug-in throws, the exception is logged and delivery continues with the next observation. A
+ * plug-in never delays an election.
  *
  * <p>To save threads in a process with many {@code Election} instances, a provider can run its
  * plug-ins on {@linkplain ElectionObserverProvider#needsOwnThread shared threads} instead.

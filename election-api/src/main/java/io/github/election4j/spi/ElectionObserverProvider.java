@@ -11,10 +11,10 @@ import io.github.election4j.Election;
  * starts, every provider that {@code ServiceLoader} finds is called once. Installing the module is
  * enough; no setting is needed.
  *
- * <p>An implementation needs a public constructor without arguments, an entry in its module's
- * {@code provides} clause and, for the class path, in {@code META-INF/services}. If a provider
- * cannot be created or fails, a warning identifies the provider. The member still starts, and the
- * other plug-ins are not affected.
+ * <p>Declare an implementation as {@link java.util.ServiceLoader} describes: in its module's {@code
+ * provides} clause for the module path, and in {@code META-INF/services} for the class path. If a
+ * provider cannot be created or throws an exception, a warning identifies the provider. The member
+ * still starts, and the other plug-ins are not affected.
  *
  * @since 0.1
  */
@@ -22,9 +22,9 @@ import io.github.election4j.Election;
 public interface ElectionObserverProvider {
 
   /**
-   * Creates a member's monitoring plug-in when the member starts. This method is called on the
-   * plug-in's thread, so it may block; the member does not wait. The plug-in then receives the
-   * member's observations, starting with the first.
+   * Creates a member's monitoring plug-in when the member starts. The member does not wait for this
+   * method, which may block if the plug-in has {@linkplain #needsOwnThread its own thread}. The
+   * plug-in then receives the member's observations, starting with the first.
    *
    * @param election the member, which the plug-in can use to read the status and to perform
    *     operator actions; the plug-in must not close the member; not null

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  *
  * @param self the member to run
  * @param founders the initial members of the cluster, including the member itself; empty for a
- *     member that joins, and for a member that discovers the initial members
+ *     replica, for a member that joins, and for a member that discovers the initial members
  * @param settings the member's settings
  * @param seams the transport and the vote store
  * @param users the application's callbacks and the options for running them
@@ -40,7 +40,7 @@ public record ElectionPlan(
    * @param founders the initial members of the cluster
    * @param settings the member's settings
    * @param seams the transport and the vote store
-   * @param listeners receive every event
+   * @param listeners receive the member's events
    * @deprecated Use the canonical constructor, which takes the listeners in a {@link UserCode}.
    */
   @Deprecated
@@ -72,10 +72,10 @@ public record ElectionPlan(
   /**
    * The application's callbacks, such as listeners, and the options for running them.
    *
-   * @param listeners receive every event, starting with the member's first event
+   * @param listeners receive the member's events, starting with the first
    * @param threads the kind of thread for listeners and tasks
    * @param expected how to find the initial members; empty if they are listed, or if the member
-   *     joins
+   *     joins or is a replica
    * @param rehearse whether the engine may warm up the failover code, see {@link
    *     io.github.election4j.ElectionBuilder#rehearse}; an engine may ignore this flag
    * @param observers the providers that create the member's monitoring plug-ins
@@ -97,8 +97,7 @@ public record ElectionPlan(
   }
 
   /**
-   * Specifies how a member without a stored vote record discovers the initial members of its
-   * cluster.
+   * Specifies how a member discovers the initial members of a new cluster.
    *
    * @param count the number of initial members
    * @param supplier returns the current members; may block

@@ -52,7 +52,7 @@ public final class ElectionProperties {
    * Reads all settings except the group and the transport's properties.
    *
    * @param properties the source
-   * @param rank assigns priorities to the listed or discovered members
+   * @param rank assigns priorities to the initial members, whether listed or discovered
    * @return a new builder; after an error, the builder is useful only for finding further errors
    */
   public static ElectionBuilder builder(
@@ -133,7 +133,7 @@ public final class ElectionProperties {
   }
 
   /**
-   * Reads the timing settings that all members of a cluster share.
+   * Reads the timing settings.
    *
    * @param properties the source
    * @param builder receives the valid values
@@ -226,8 +226,8 @@ public final class ElectionProperties {
   }
 
   /**
-   * Rejects a wildcard address among the members, because a caller that connects to such an address
-   * reaches its own host.
+   * Rejects the wildcard addresses {@code 0.0.0.0} and {@code [::]} among the members, because a
+   * caller that connects to such an address reaches its own host.
    *
    * @param properties receives the error
    * @param members the result of {@link #members}
@@ -253,7 +253,8 @@ public final class ElectionProperties {
    *
    * @param setting as in {@link Fault#setting()}
    * @return the property key. The key is {@code member} for a member's attribute, such as its
-   *     address. Free text that does not match any setting is returned unchanged
+   *     address. An unknown name is converted to the same style, and other text is returned
+   *     unchanged
    */
   public static String keyOf(String setting) {
     return Settings.keyOf(setting)

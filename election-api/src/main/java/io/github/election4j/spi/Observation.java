@@ -13,10 +13,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * An occurrence that a member reports to its monitoring plug-ins. Observations include all events
- * that listeners receive, and details that only operators need. Observations are immutable; no
- * component is null. The member measures durations on the monotonic clock, so a late delivery does
- * not affect the reported durations.
+ * An occurrence that a member reports to its monitoring plug-ins. Observations include the member's
+ * {@linkplain ElectionEvent events}, and details that only operators need. Observations are
+ * immutable; no component is null. The member measures durations on the monotonic clock, so a late
+ * delivery does not affect the reported durations.
  *
  * <p>Later versions may add subtypes, so a {@code switch} over an {@code Observation} needs a
  * {@code default}.
@@ -26,7 +26,8 @@ import java.util.Optional;
 public sealed interface Observation {
 
   /**
-   * Returns the member's term at the time of the observation.
+   * Returns the term that the observation concerns. For an event, this is {@link
+   * ElectionEvent#term()}.
    *
    * @return the term, at least 0
    */
@@ -75,15 +76,19 @@ public sealed interface Observation {
   enum Activity {
     /** This member's attempt to be elected. {@link CampaignEnded} reports its end. */
     CAMPAIGN,
-    /** A hand-over of the leadership. {@link HandOverEnded} reports its end. */
+    /**
+     * A hand-over of the leadership. {@link HandOverEnded} reports its end. There is no such report
+     * if a replica that is closing or not eligible cancels the hand-over, because no successor is
+     * ready.
+     */
     HAND_OVER,
     /** A durable write of the vote record. {@link WriteEnded} reports its end. */
     WRITE
   }
 
   /**
-   * This member's campaign has been won or lost. A campaign starts when the member becomes a
-   * pre-candidate or a candidate, and may last for several terms.
+   * This member's campaign has ended. A campaign starts when the member becomes a pre-candidate or
+   * a candidate, and may last for several terms.
    *
    * @param term the term in which the campaign ended
    * @param won whether this member was elected
@@ -105,11 +110,12 @@ public sealed interface Observation {
    * This leader's attempt to hand over the leadership has ended, or could not begin.
    *
    * @param term the member's term
-   * @param released whether this leader has released its lease to a successor, which is now
-   *     campaigning; if not, this member either continues to lead or lets its lease expire
+   * @param released true if a successor has accepted the release of the lease, or if this member
+   *     stopped leading while it waited for the successor's reply; if false, this member either
+   *     continues to lead or lets its lease expire
    * @param reason the result, as human-readable text
-   * @param took the time since this leader stopped being active; zero if the hand-over did not
-   *     begin
+   * @param took the time since the hand-over {@linkplain Begun began}; zero if the hand-over did
+   *     not begin
    * @since 0.1
    */
   record HandOverEnded(long term, boolean released, String reason, Duration took)
@@ -124,7 +130,8 @@ public sealed interface Observation {
 
   /**
    * A durable write of the vote record has ended. Each vote needs such a write, so an election
-   * waits for the slowest disk among the voters that form the majority.
+   * waits for the slowest disk among the voters that form the majority. A member that keeps its
+   * record only in memory, such as a replica, also reports its writes as durable.
    *
    * @param term the member's term
    * @param durable whether the record is durable; if not, the member has failed
@@ -140,8 +147,10 @@ public sealed interface Observation {
   }
 
   /**
-   * A heartbeat reached this follower more than two heartbeat intervals after the previous
-   * heartbeat. Either a heartbeat was lost, or the leader, the network or this member paused.
+   * A heartbeat reached this member more than two heartbeat intervals after the previous heartbeat.
+   * For example, a heartbeat was lost, or the leader, the network or this member paused. The
+   * interval is this member's own setting, not the leader's. A longer interval may be used while
+   * the timeouts are stretched.
    *
    * @param term the leader's term
    * @param leader the id of the leader
@@ -180,7 +189,7 @@ public sealed interface Observation {
    * member had a leader, or a request from a sender that this member does not accept.
    *
    * @param term the member's term
-   * @param sender the sender's id as stated in the request, not authenticated
+   * @param sender the sender's id as stated in the request, which may be forged
    * @param origin the source of the request, as human-readable text
    * @param verdict the reason for the refusal; empty if the sender id in the request does not match
    *     the peer at the other end of the connection
@@ -203,7 +212,7 @@ public sealed interface Observation {
    * observations of a gained or lost leadership, and the observation that the member has stopped,
    * are never dropped.
    *
-   * @param term the member's term at the last dropped observation
+   * @param term the term of the last dropped observation
    * @param count the number of dropped observations, at least 1
    * @since 0.1
    */

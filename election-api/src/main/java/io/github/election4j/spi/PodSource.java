@@ -12,7 +12,7 @@ import java.util.List;
  * {@code election-kubernetes} provides this interface as a service; applications neither call nor
  * implement it. Creating an instance must not block or fail. Thread-safe.
  *
- * <p>The message of each {@code IOException} is shown to the user, so the message must state the
+ * <p>The message of an {@code IOException} may be shown to the user, so the message must state the
  * cause and the remedy, and must not contain secrets.
  *
  * @since 0.1
@@ -45,7 +45,8 @@ public interface PodSource {
    * Returns the pod in which this process runs, without a request to the API server.
    *
    * @return the pod, which is the same in each call
-   * @throws IOException if this process is not running in a pod, or its pod has no credentials
+   * @throws IOException if the pod cannot be identified, for example because this process is not
+   *     running in a pod, or its pod has no credentials
    */
   OwnPod ownPod() throws IOException;
 
@@ -54,19 +55,20 @@ public interface PodSource {
    * for the API server.
    *
    * <p>For safety, the result must be a snapshot of one instant during this call. A pod that has
-   * appeared in a result must appear in every later result, for as long as a process can run in the
-   * pod at that address.
+   * appeared in a result must appear in every later result, for as long as its labels match the
+   * selector and a process can run in the pod at that address.
    *
-   * <p>An implementation that uses a timeout increases that timeout after a call that has timed out
-   * or was interrupted, so that a slow request succeeds when it is retried.
+   * <p>If an implementation limits the time for which it waits for the list, it should raise that
+   * limit after a call that has timed out or was interrupted, so that a slow request can succeed
+   * when it is retried.
    *
    * @param selector a label selector, in the syntax of {@code kubectl --selector}
    * @param port the port to use in each address
    * @return one entry for each address of each pod
    * @throws java.nio.file.AccessDeniedException if the API server refuses the pod's token (status
-   *     401), which happens after the pod has been deleted. No other failure has this type, not
-   *     even a missing permission (403) or an unreadable token file, because a leader may hand over
-   *     in response to this exception
+   *     401), for example after the pod has been deleted. No other failure has this type, not even
+   *     a missing permission (403) or an unreadable token file, because a leader may hand over in
+   *     response to this exception
    * @throws IOException if the pods cannot be listed for any other reason
    */
   List<Pod> list(String selector, int port) throws IOException;

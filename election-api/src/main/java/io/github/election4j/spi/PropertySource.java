@@ -11,18 +11,21 @@ import java.util.function.Function;
 
 /**
  * Provides settings as strings, and collects the errors found in those settings. There are two
- * sources: the properties passed to {@link io.github.election4j.Election#builderFrom(Function)} and
- * the options of the {@code election} command. The command refuses options that it does not know,
- * so only {@code builderFrom} can supply the settings that a provider adds. Code that reads the
- * settings reports each error and continues, so that the user sees all errors at once. An error
- * that is reported twice is listed only once. Not thread-safe; no argument or result is null.
+ * sources: the properties passed to either form of {@link
+ * io.github.election4j.Election#builderFrom(Function) builderFrom}, and the options of the {@code
+ * election} command. The command refuses options that it does not know, so only {@code builderFrom}
+ * can supply the settings that a provider adds. Code that reads the settings reports each error and
+ * continues, so that the user can correct several errors at once. An error that is reported twice
+ * is listed only once. If the source itself has rejected a value, it may omit further errors in
+ * that property. Not thread-safe; no argument or result is null.
  *
  * @since 0.1
  */
 public interface PropertySource {
 
   /**
-   * Returns the unparsed value of a property.
+   * Returns the unparsed value of a property. The source of {@code builderFrom} removes the white
+   * space around a value, and treats a blank value as absent.
    *
    * @param key for example {@code tls-cert}
    * @return the value; empty if the property is absent
@@ -30,7 +33,8 @@ public interface PropertySource {
   Optional<String> value(String key);
 
   /**
-   * Reports an error in a property. The message has the form "KEY is FOUND; RULE".
+   * Reports an error in a property. Word the arguments so that they fit into a message such as "KEY
+   * is FOUND; RULE".
    *
    * @param key the property
    * @param found the property's value in quotes, or words such as {@code missing}
@@ -42,7 +46,7 @@ public interface PropertySource {
    * Returns whether a property is given.
    *
    * @param key the property
-   * @return true if the property is given, even if its value is invalid
+   * @return true if the property has a {@linkplain #value value}, even an invalid one
    */
   default boolean has(String key) {
     return value(key).isPresent();
@@ -62,7 +66,7 @@ public interface PropertySource {
    * Returns the name of a property for use in a message about another property.
    *
    * @param key the property
-   * @return the property's name as the user writes it
+   * @return for example {@code tls-cert}, or {@code --tls-cert} for an option of the command
    */
   default String name(String key) {
     return key;

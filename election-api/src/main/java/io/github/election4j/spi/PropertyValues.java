@@ -57,7 +57,8 @@ public final class PropertyValues {
   }
 
   /**
-   * Returns a parser that accepts durations within the given bounds.
+   * Returns a parser that accepts durations within the given bounds. Neither bound may exceed 292
+   * years.
    *
    * @param least the lower bound
    * @param most the upper bound
@@ -125,8 +126,8 @@ public final class PropertyValues {
   }
 
   /**
-   * Parses a directory path. The directory need not exist. A URL is refused, and so is a path in
-   * quotes, with a leading {@code ~}, or with a variable such as {@code $HOME}.
+   * Parses a directory path. The directory need not exist. Common mistakes are refused, for example
+   * quotes around the path, a leading {@code ~} or {@code file:}, and {@code $HOME}.
    *
    * @param text the value
    * @return the path
@@ -187,7 +188,7 @@ public final class PropertyValues {
   /**
    * Decodes the contents of a file that a property refers to. If the bytes are not UTF-8, the
    * exception's message is meant to be appended to the file name, as in "is in UTF-16; expected
-   * ...". The messages of the other parsers contain only the expected form.
+   * ...". The messages of the other parsers are meant to follow the word "expected".
    *
    * @param bytes UTF-8, with or without a byte-order mark
    * @return the text without the mark

@@ -61,14 +61,15 @@ public final class ReplicaList {
 
   /**
    * Parses a replica list in one of three forms: a single {@code NAME:PORT}, which stands for all
-   * addresses of that DNS name; a fixed list of addresses that are separated by commas or white
-   * space; or {@code kubernetes:SELECTOR:PORT}. Quotes or brackets may enclose the list, and a
-   * comma may follow the last of several addresses. Performs no lookup.
+   * addresses of that DNS name; a fixed list of addresses that are separated by commas, or by white
+   * space if each has a port; or {@code kubernetes:SELECTOR:PORT}. Quotes or square brackets may
+   * enclose the list, and a comma may follow the last of several addresses. Performs no lookup.
    *
    * @param text the name or the list; not null
    * @return the source of addresses
-   * @throws IllegalArgumentException if an entry is empty, is malformed, or occurs twice; or if the
-   *     text specifies pods and no {@link PodSource} is installed
+   * @throws IllegalArgumentException if the text has none of these forms, repeats an entry, or
+   *     specifies pods while no {@link PodSource} is installed. Whether the transport accepts the
+   *     addresses is not checked here
    */
   public static ReplicaList parse(String text) {
     if (WrittenList.isCut(text)) {
@@ -116,8 +117,8 @@ public final class ReplicaList {
 
   /**
    * Returns the {@link Member} that represents the replica with the given address. The replica's id
-   * is the address in lower case. If that string is not a valid id, the invalid characters are
-   * replaced, and a hash keeps the ids of different addresses distinct.
+   * is the address in lower case. If that string is not a valid id, as with an IPv6 address, the id
+   * is derived from the string and its hash code.
    *
    * @param address as spelled in the replica list; not null
    * @return a member with the default priority
@@ -174,8 +175,7 @@ public final class ReplicaList {
    * Returns the pod in which this process runs, without a request to the API server.
    *
    * @return the pod; empty if this is not a {@linkplain #isPods list of pods}
-   * @throws UncheckedIOException if this process is not running in a pod, or its pod has no
-   *     credentials
+   * @throws UncheckedIOException if {@link PodSource#ownPod} cannot identify the pod
    */
   public Optional<PodSource.OwnPod> ownPod() {
     return podQuery().map(PodQuery::ownPod);
@@ -189,7 +189,8 @@ public final class ReplicaList {
    * Returns an address in the notation that this list uses. For a DNS name and for pods, the result
    * is an IP address with a port; the host is looked up, and the argument may omit the port. For a
    * fixed list, the result is the single entry that differs from the argument at most in case, a
-   * trailing dot, the notation of an IP address, or an omitted port.
+   * trailing dot, the notation of an IP address, or an omitted port. Here {@code localhost} counts
+   * as a notation of {@code 127.0.0.1}.
    *
    * @param address an address or a host; not null
    * @return the address in that notation; the unchanged argument for a supplier, and for a fixed
@@ -272,7 +273,8 @@ public final class ReplicaList {
    * @return by default 0 for a fixed list, for pods and for {@code localhost}, and 70 s for a
    *     supplier. For a DNS name, the default is 40 s plus the time for which the JVM caches
    *     addresses, which is assumed to be at least 30 s
-   * @throws IllegalStateException if this is a DNS name, and the JDK caches addresses forever
+   * @throws IllegalStateException if this is a DNS name other than {@code localhost}, and the JVM
+   *     may cache addresses forever
    */
   public Duration staleness() {
     return source.staleness(staleness);

@@ -22,8 +22,8 @@ import java.util.function.UnaryOperator;
 public final class StartOptions {
 
   /**
-   * The default options: the member may lead, never hands over to a voter of higher priority, and
-   * has fixed timeouts.
+   * The default options: the member is eligible, its timeouts are fixed, and {@link #yieldAfter()}
+   * is 0.
    */
   public static final StartOptions DEFAULTS = new StartOptions(new Values());
 
@@ -124,9 +124,8 @@ public final class StartOptions {
   }
 
   /**
-   * Returns the replica list that was set with {@link
-   * io.github.election4j.ElectionBuilder#replicas(String)}. A replica's {@link ElectionPlan} has no
-   * initial members, and uses an in-memory vote store.
+   * Returns the replica list. A replica's {@link ElectionPlan} has no initial members, and uses an
+   * in-memory vote store.
    *
    * @return empty unless the member is a replica
    */
@@ -147,8 +146,8 @@ public final class StartOptions {
   /**
    * Returns the value of {@link io.github.election4j.ElectionBuilder#firstTermFromClock}.
    *
-   * @return whether a new cluster derives its first term from the wall clock, as a cluster of
-   *     replicas always does
+   * @return whether a new cluster derives its first term from the wall clock. Replicas do so
+   *     regardless of this value
    */
   public boolean firstTermFromClock() {
     return values.firstTermFromClock;
@@ -204,10 +203,11 @@ public final class StartOptions {
 
   /**
    * Returns whether a replica that does not belong to a cluster may switch to another local address
-   * from the replica list.
+   * from the replica list. With a fixed list, a running replica keeps its address regardless of
+   * this value.
    *
-   * @return false by default, and if {@link io.github.election4j.ElectionBuilder#replicaAddress} is
-   *     set
+   * @return false in {@link #DEFAULTS}. The builder passes true for a replica without a {@link
+   *     io.github.election4j.ElectionBuilder#replicaAddress}
    */
   public boolean choosesAddress() {
     return values.choosesAddress;
