@@ -555,10 +555,10 @@ public interface Election extends AutoCloseable {
    * order in which the voters joined, decide between equal priorities. If the successor does not
    * respond, this member asks another member.
    *
-   * <p>If no member can take over, or a task does not end in time, the lease is not released, and
-   * the other members elect a leader after the lease has expired. This member delays its own
-   * candidacy, so that another member can win that election. If no other member may lead, however,
-   * this member becomes the leader again, in a higher term.
+   * <p>If no member can take over, or a task is still running when the hand-over stops waiting, the
+   * lease is not released, and the other members elect a leader after the lease has expired. This
+   * member delays its own candidacy, so that another member can win that election. If no other
+   * member may lead, however, this member becomes the leader again, in a higher term.
    *
    * <p>One of this member's tasks or jobs may call this method, but must then end, because the
    * hand-over waits for it. Such a call does not wait for the next leader. It returns as soon as

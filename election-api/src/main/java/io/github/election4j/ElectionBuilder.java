@@ -289,9 +289,9 @@ public final class ElectionBuilder {
    * two thirds of the given value, so <b>a value below 22.5 s shortens the wait for scheduled
    * jobs.</b> A higher value does not lengthen the grace period.
    *
-   * <p>A replica whose vote the other members still need may take longer to close, by up to 7 s
-   * with the default timing. That time is two maximum election timeouts plus the lease duration,
-   * all {@linkplain #stretchUpTo(Duration) stretched} to their limit.
+   * <p>A replica may take longer to close, for example while the other members still need its vote,
+   * by up to 7 s with the default timing. That time is two maximum election timeouts plus the lease
+   * duration, all {@linkplain #stretchUpTo(Duration) stretched} to their limit.
    *
    * @param timeout 1 ms to 90 minutes, and at least one and a half times the grace period if that
    *     is set

@@ -210,8 +210,8 @@ public record ElectionSettings(
   /**
    * The settings for hand-overs, closing and admin commands.
    *
-   * @param taskGrace how long a hand-over waits for tasks and jobs, including scheduled jobs; if a
-   *     task or job takes longer, the lease is not released; 0 to 1 hour, at most two thirds of
+   * @param taskGrace how long a hand-over waits for tasks and jobs, including scheduled jobs; the
+   *     lease is not released while a task or job is running; 0 to 1 hour, at most two thirds of
    *     {@code closeTimeout}, so that tasks get the whole grace period when the member is closed
    * @param closeTimeout how long {@link Election#close()} may take; 1 ms to 90 minutes. A replica
    *     {@linkplain ElectionBuilder#closeTimeout may take longer}
