@@ -16,11 +16,10 @@ import java.util.function.UnaryOperator;
 /**
  * The members of a cluster, with a totally ordered id. Immutable.
  *
- * @param id the configuration's id: the term of the leader that wrote the configuration, and a
- *     version number
+ * @param id the configuration's id
  * @param origin identifies the cluster's first configuration. The value is used to detect initial
  *     members that were started with different lists, and members of different clusters. The value
- *     is {@link #UNKNOWN_ORIGIN} for a joining member
+ *     is {@link #UNKNOWN_ORIGIN} in {@link #NONE}
  * @param members voters and observers, ordered by id; each id occurs once
  * @since 0.1
  */
@@ -47,8 +46,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   /**
    * Creates a configuration whose origin is {@link #UNKNOWN_ORIGIN}.
    *
-   * @param id the configuration's id: the term of the leader that wrote the configuration, and a
-   *     version number
+   * @param id the configuration's id
    * @param members voters and observers; each id occurs once
    */
   public Configuration(ConfigurationId id, List<ConfigurationMember> members) {
@@ -139,8 +137,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   }
 
   /**
-   * Returns the number of voters. This method does not allocate, because it is called several times
-   * for each heartbeat.
+   * Returns the number of voters. This method does not allocate.
    *
    * @return 0 or more
    */
@@ -156,7 +153,8 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
 
   /**
    * Returns the size of a quorum: more than half of the voters, so that any two quorums share a
-   * voter.
+   * voter. A member's {@code minimumQuorum} setting can require more votes; this class does not
+   * take that setting into account.
    *
    * @return the size of a quorum; 1 if there is no voter
    */

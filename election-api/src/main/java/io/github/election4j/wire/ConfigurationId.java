@@ -5,16 +5,16 @@
 package io.github.election4j.wire;
 
 /**
- * The id of a configuration, which consists of the term of the leader that wrote the configuration,
- * and a version.
+ * The id of a configuration, which consists of a term and a version.
  *
  * <p>Configurations are totally ordered by this pair, term first (Schultz et al., <em>Design and
  * Analysis of a Logless Dynamic Reconfiguration Protocol</em>, section 3).
  *
- * @param term the term of the leader that wrote the configuration; 0 for the first configuration,
- *     which no leader wrote
- * @param version increases with each configuration change; 0 only for a member without a
- *     configuration
+ * @param term the term of the leader that wrote the configuration. A newly elected leader rewrites
+ *     the configuration with its own term. The term is 0 in {@link #NONE} and {@link #FIRST}, and a
+ *     recovery sets a term in which no member has led
+ * @param version a number that a leader increases with each change that it makes to the members. A
+ *     recovery resets the version to 2
  * @since 0.1
  */
 public record ConfigurationId(long term, long version) implements Comparable<ConfigurationId> {
@@ -22,7 +22,10 @@ public record ConfigurationId(long term, long version) implements Comparable<Con
   /** The id of the empty configuration of a joining member. This id is older than any other id. */
   public static final ConfigurationId NONE = new ConfigurationId(0, 0);
 
-  /** The id of a cluster's first configuration. */
+  /**
+   * The id of the configuration with which the initial members bootstrap a cluster. A recovered
+   * cluster starts with a higher id.
+   */
   public static final ConfigurationId FIRST = new ConfigurationId(0, 1);
 
   /** Creates an instance, and checks that each component is within its bounds. */

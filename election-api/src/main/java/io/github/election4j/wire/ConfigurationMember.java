@@ -10,32 +10,34 @@ import io.github.election4j.internal.address.HostPort;
  * A member in a configuration.
  *
  * @param id the member's id, unique in the configuration
- * @param address the address of the member's transport, in the form that the transport expects
+ * @param address the address of the member's transport, in the form that the transport expects;
+ *     empty in a reply that conceals the address
  * @param priority the member's rank among candidates, where a higher value is preferred; 0 makes a
  *     voter a witness, which votes and never leads
  * @param voter whether the member votes; an observer only follows the leader
- * @param identity the {@linkplain Sender#identity() identity} that the member had when it first
- *     confirmed a configuration, or one of the {@code _IDENTITY} constants
+ * @param identity the {@linkplain Sender#identity() identity} that the cluster has recorded for the
+ *     member, or one of the {@code _IDENTITY} constants
  * @since 0.1
  */
 public record ConfigurationMember(
     String id, String address, int priority, boolean voter, long identity) {
 
   /**
-   * The value of {@link #identity()} for an initial member that has not confirmed a configuration
-   * yet. Until the member confirms a configuration, its priority is taken from its own messages. A
-   * reply also uses this value to conceal an identity.
+   * The value of {@link #identity()} for an initial member whose identity has not been recorded
+   * yet. Until then, the priority with which the member was started can take precedence over {@link
+   * #priority()}. A reply also uses this value to conceal an identity.
    */
   public static final long UNKNOWN_IDENTITY = 0;
 
   /**
-   * The value of {@link #identity()} for a member that a leader has added and that has not
-   * confirmed a configuration yet.
+   * The value of {@link #identity()} for a member whose priority has been recorded, but whose
+   * identity has not. For example, a persistent member that a leader has just added has this value,
+   * and so do the members in the configuration that a recovery writes.
    */
   public static final long EXPECTED_IDENTITY = 1;
 
   /**
-   * The value of {@link #identity()} for every member that was started with {@code
+   * The {@linkplain Sender#identity() identity} of every member that was started with {@code
    * volatileVotes()}. The identity of such a member therefore does not change when the member
    * restarts and forgets its votes. A replica has a random identity instead.
    */
@@ -70,8 +72,7 @@ public record ConfigurationMember(
   /**
    * Returns a copy of this member with the given {@link #identity()}.
    *
-   * @param newIdentity the identity of the member's state directory when the member first confirmed
-   *     a configuration
+   * @param newIdentity the identity to record
    * @return the member with that identity
    */
   public ConfigurationMember withIdentity(long newIdentity) {
@@ -79,10 +80,9 @@ public record ConfigurationMember(
   }
 
   /**
-   * Returns whether the member has confirmed a configuration, so that its state directory is known.
+   * Returns whether this entry contains the member's identity.
    *
-   * @return false if the member, whether initial or added later, has not confirmed a configuration
-   *     yet
+   * @return false if {@link #identity()} is {@link #UNKNOWN_IDENTITY} or {@link #EXPECTED_IDENTITY}
    */
   public boolean isIdentified() {
     return identity != UNKNOWN_IDENTITY && identity != EXPECTED_IDENTITY;
@@ -109,11 +109,11 @@ public record ConfigurationMember(
   }
 
   /**
-   * Returns whether this member has the given address, ignoring the case of a host name and the
-   * spelling of an IPv6 address. Performs no name lookup.
+   * Returns whether this member has the given address, ignoring case and the spelling of an IPv6
+   * address in square brackets. Performs no name lookup.
    *
    * @param other the address to compare; not null
-   * @return true if the two addresses differ at most in their spelling
+   * @return true if the two addresses are equal apart from these differences
    */
   public boolean isAt(String other) {
     return address.equals(other) || HostPort.canonical(address).equals(HostPort.canonical(other));

@@ -26,8 +26,8 @@ public sealed interface ControlReply extends Reply {
    * @param term the member's term
    * @param leader the id of the leader, if known to the member
    * @param active whether the member leads with a valid lease
-   * @param leaseRemainingNanos the remaining lease time in nanoseconds; 0 if the member holds no
-   *     lease
+   * @param leaseRemainingNanos the remaining lease time in nanoseconds, capped at {@link
+   *     WireLimits#MAX_PROMISE_NANOS}; 0 if the member is not the active leader
    * @param configuration the configuration that the member holds, with 0 for each identity. The
    *     addresses are empty unless the caller is on the member's machine or is an authenticated
    *     operator. An initial witness shows its own priority 0 even before the leader has recorded
@@ -56,12 +56,12 @@ public sealed interface ControlReply extends Reply {
    * The reply to a {@link ControlRequest.PeersRequest}: a member's view of each other member.
    *
    * @param memberId the id of the answering member
-   * @param diagnosis why the member has no leader, why the leader cannot reach the member, or which
-   *     job the member's hand-over is waiting for, as human-readable text; empty if there is
-   *     nothing to report
+   * @param diagnosis human-readable text that explains, for example, why the member has no leader,
+   *     why the leader cannot reach the member, or which job the member's hand-over is waiting for;
+   *     empty if there is nothing to report
    * @param peers the other members; a member omits those that do not fit into the message
    * @param counters the member's counters, gauges and current timeouts, by name; at most {@link
-   *     WireLimits#MAX_COUNTERS}, in display order
+   *     WireLimits#MAX_COUNTERS}. A member omits the counters that do not fit into the message
    * @since 0.1
    */
   record PeersReply(
@@ -96,9 +96,10 @@ public sealed interface ControlReply extends Reply {
    * The result of an admin command, or the refusal of a {@link ControlRequest.PeersRequest}.
    *
    * @param outcome whether the command was carried out, and if not, why
-   * @param detail a human-readable sentence
+   * @param detail a human-readable description of the result
    * @param leader the leader's id, if the member knows it. After {@link Outcome#NOT_LEADER}, send
-   *     the command there
+   *     the command there. A leader that is handing over may give its own id; in that case, try
+   *     again later
    * @since 0.1
    */
   record OrderReply(Outcome outcome, String detail, Optional<String> leader)
@@ -123,18 +124,22 @@ public sealed interface ControlReply extends Reply {
     DONE(0),
     /** The command was rejected, because the caller may not send admin commands. */
     NOT_ALLOWED(1),
-    /** The member is not the leader, or has lost the leadership during the command. */
+    /**
+     * The member is not the leader, is handing over, or has lost the leadership during the command.
+     */
     NOT_LEADER(2),
     /**
-     * The command was started but did not finish in time. For a membership change, {@link
-     * OrderReply#detail()} states the current configuration.
+     * The command did not finish in time, and may still take effect. For a membership change,
+     * {@link OrderReply#detail()} states the current configuration.
      */
     NOT_FINISHED(3),
     /**
-     * The command was rejected, because the request is invalid or cannot be carried out at present.
+     * The command is invalid, or could not be carried out as requested. It may have had an effect
+     * nevertheless: for example, a transfer has this outcome if a member other than the requested
+     * successor has become the leader.
      */
     INVALID(4),
-    /** The command was rejected, because it was based on an older configuration. */
+    /** The command was rejected, because it was not based on the leader's current configuration. */
     OUTDATED(5);
 
     private final int code;

@@ -50,21 +50,22 @@ public sealed interface ControlRequest extends Request {
   }
 
   /**
-   * Asks a member to forget its leader and to wait for an election, as it does at startup.
+   * Asks a member to forget its leader. A follower learns of the leader again from the next
+   * heartbeat. A leader stops leading without a hand-over.
    *
    * @since 0.1
    */
   record ResetRequest() implements ControlRequest {}
 
   /**
-   * Asks the leader to change the members.
+   * Asks the leader to change the members. Replicas reject this request.
    *
    * @param members the requested voters and observers; identities are ignored
-   * @param basedOn the configuration that the new list is based on, so that two operators cannot
-   *     undo each other's changes by accident; {@link ConfigurationId#NONE} to accept any current
-   *     configuration
+   * @param basedOn the id of the configuration that the new list is based on. If the leader's
+   *     configuration has another id, the outcome is {@link ControlReply.Outcome#OUTDATED}. Use
+   *     {@link ConfigurationId#NONE} to accept any current configuration
    * @param timeoutNanos how long the leader waits for the change before it replies, in nanoseconds.
-   *     A change that has begun continues after that time
+   *     The timeout does not cancel a change that has begun
    * @since 0.1
    */
   record UpdateMembersRequest(

@@ -9,8 +9,7 @@ import java.util.Objects;
 
 /**
  * A message between two members that consists of a kind and a body of bytes. The content is opaque
- * to a transport. The engine uses envelopes for everything that is not part of the election
- * protocol, such as the records of scheduled jobs. Immutable.
+ * to a transport. The engine uses envelopes to exchange the records of scheduled jobs. Immutable.
  *
  * @see io.github.election4j.spi.EnvelopeTransport
  * @since 0.1
@@ -42,8 +41,8 @@ public final class Envelope {
   }
 
   /**
-   * Returns the member id that the sender has put into this envelope. The engine compares this id
-   * with the caller's identity as reported by the transport.
+   * Returns the member id that the sender has put into this envelope. If the transport reports who
+   * the caller is, the engine refuses an envelope with another member's id.
    *
    * @return a member id
    */

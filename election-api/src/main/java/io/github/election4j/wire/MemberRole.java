@@ -20,9 +20,9 @@ public enum MemberRole {
   PRE_CANDIDATE(1),
   /** The member requests votes in a new term. */
   CANDIDATE(2),
-  /** The member has been elected, but might not be active yet. */
+  /** The member has been elected, but is not necessarily active. */
   LEADER(3),
-  /** The member follows the leader and does not vote. */
+  /** The member has no vote, and follows the leader if there is one. */
   OBSERVER(4),
   /** The member is closed and takes no part in elections. */
   CLOSED(5),

@@ -37,8 +37,8 @@ public sealed interface PeerReply extends Reply {
   record PreVoteReply(ReplyHeader header) implements PeerReply {}
 
   /**
-   * The answer to {@link PeerRequest.VoteRequest}. A reply that grants the vote is not sent until
-   * the vote is durable.
+   * The answer to {@link PeerRequest.VoteRequest}. A persistent member does not send a reply that
+   * grants the vote until the vote is durable.
    *
    * @param header the reply header; its verdict is {@code GRANTED} if the candidate got the vote
    * @param remainingPromiseNanos how much longer the voter is committed to the lease of any other
@@ -59,7 +59,8 @@ public sealed interface PeerReply extends Reply {
    *
    * @param header the reply header; its verdict is {@code GRANTED} if the follower accepts this
    *     leader and has committed to the leader's lease
-   * @param configurationId the id of the configuration that the follower has stored durably
+   * @param configurationId the id of the configuration that the follower has stored; {@link
+   *     ConfigurationId#NONE} in a refusal that conceals the follower's identity
    * @since 0.1
    */
   record HeartbeatReply(ReplyHeader header, ConfigurationId configurationId) implements PeerReply {}

@@ -12,10 +12,9 @@ import java.util.OptionalLong;
  *
  * @param id the id of the other member
  * @param address the address that requests are sent to
- * @param contact the time since the other member's last message, and the round-trip time to that
- *     member
- * @param trouble why the other member cannot help to elect a leader, as human-readable text; empty
- *     if no reason is known
+ * @param contact the latest {@linkplain Contact contact} with the other member
+ * @param trouble a problem between the two members, such as a failed request, as human-readable
+ *     text; empty if no problem is known
  * @param useless whether the other member responds, but the problem in {@code trouble} (a replaced
  *     state directory) prevents votes from being counted
  * @since 0.1
@@ -36,6 +35,8 @@ public record PeerReport(
 
   /**
    * The time since the latest message from a member, and the latest round-trip time to that member.
+   * Only the messages of the election protocol count, and only since the member has been in the
+   * configuration. Envelopes, and the state reports that replicas exchange, do not count.
    *
    * @param sinceNanos the time since the member's latest message, in nanoseconds; empty if there
    *     was none

@@ -25,6 +25,11 @@ public sealed interface PeerRequest extends Request {
    * Asks whether the receiver would vote for the sender, before the sender changes any durable
    * state (thesis 9.6).
    *
+   * <p>A member also sends this request without campaigning, to learn the leader and the
+   * configuration from the reply. The proposed term is then the sender's current term. In addition,
+   * replicas use this request and its reply to report their state to each other. In such a
+   * <em>state report</em>, the components, including those of the headers, have other meanings.
+   *
    * @param header contains the sender's current term, not the proposed term
    * @param proposedTerm the term in which the sender would campaign
    * @param configuration the sender's configuration, so that a receiver with an older configuration
@@ -42,14 +47,15 @@ public sealed interface PeerRequest extends Request {
 
   /**
    * A candidate's request for a vote in its term (Raft 5.2). The request also asks the voter to
-   * grant the candidate a lease. Such a grant is called a <em>promise</em>.
+   * grant the candidate a lease. Such a grant is called a <em>promise</em>. A voter that votes for
+   * another candidate while the promise is in force reports the {@linkplain
+   * PeerReply.VoteReply#remainingPromiseNanos() remaining time} to that candidate.
    *
    * @param header contains the term of the campaign
    * @param configuration the sender's configuration
-   * @param promiseNanos how long the receiver must not help any other member become active, in
-   *     nanoseconds as measured by the receiver's clock
-   * @param release after a hand-over, the previous leader's {@link Release}, which cancels the
-   *     leases that the voters granted to the previous leader in its term
+   * @param promiseNanos the requested duration of the promise, in nanoseconds as measured by the
+   *     receiver's clock
+   * @param release after a hand-over, the previous leader's {@link Release}
    * @since 0.1
    */
   record VoteRequest(
@@ -70,8 +76,8 @@ public sealed interface PeerRequest extends Request {
    * leader's lease. Such a grant is called a <em>promise</em>.
    *
    * @param header contains the leader's term
-   * @param promiseNanos how long the receiver must not help any other member become active, in
-   *     nanoseconds as measured by the receiver's clock
+   * @param promiseNanos the requested duration of the promise, in nanoseconds as measured by the
+   *     receiver's clock
    * @param configurationId the id of the leader's configuration
    * @param configuration the configuration itself, included if the receiver has not confirmed this
    *     configuration yet
@@ -105,7 +111,7 @@ public sealed interface PeerRequest extends Request {
    * @param release the statement that the leader has given up its lease; the successor forwards
    *     this statement to the voters
    * @param unfinished the target members of an unfinished membership change. If the last step of a
-   *     change removes the leader, the successor performs that step
+   *     change removes the leader, the successor performs that step if it is elected
    * @since 0.1
    */
   record TimeoutNow(
@@ -124,7 +130,8 @@ public sealed interface PeerRequest extends Request {
 
   /**
    * A leader's statement that it has permanently stopped being active in a term. The release frees
-   * the voters from their commitments to that leader's lease in that term.
+   * the voters from their commitments to that leader's lease in that term. It does not shorten the
+   * lease that a restarted voter assumes: see {@link VoteRecord#longestPromiseNanos()}.
    *
    * @param leader the id of the leader that has released its lease
    * @param term the released term

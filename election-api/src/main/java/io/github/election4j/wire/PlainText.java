@@ -78,7 +78,9 @@ public final class PlainText {
    * Returns the text as one line.
    *
    * @param text the text to print; not null
-   * @return the text, with a question mark for each line break or control character; never null
+   * @return the text, with a question mark for each line break, control character or format
+   *     character, and for each private-use, unassigned or unpaired surrogate code point; never
+   *     null
    */
   public static String line(String text) {
     return isPrintableAscii(text) ? text : without(Patterns.NOT_IN_A_LINE, text);

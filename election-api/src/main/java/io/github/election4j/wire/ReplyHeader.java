@@ -7,7 +7,8 @@ package io.github.election4j.wire;
 import java.util.Optional;
 
 /**
- * The first part of every reply between members.
+ * The first part of every {@link PeerReply}. In the {@linkplain PeerRequest.PreVoteRequest state
+ * reports} of replicas, the components have other meanings.
  *
  * @param sender the answering member
  * @param term the answering member's term after it processed the request
@@ -30,17 +31,19 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
   }
 
   /**
-   * Information in a reply that the requester may not have yet. A member omits the hints that the
-   * requester does not need or may not see.
+   * Information in a reply that the requester may not have yet. A member may omit a hint that the
+   * requester does not need or may not see. In the {@linkplain PeerRequest.PreVoteRequest state
+   * reports} of replicas, the components have other meanings.
    *
    * @param leader the leader known to the answering member, so that a requester with partial
    *     connectivity learns of that leader. A reply that grants a heartbeat contains this hint only
    *     to signal that the follower is not eligible
    * @param configuration the answering member's configuration, if it is newer than the requester's
    *     configuration, or if the two members have different initial members ({@link
-   *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, early pre-release versions
-   *     (previews 1 to 3) forward the member list of a third member here, and the requester ignores
-   *     that list
+   *     Verdict#FOUNDERS_DIFFER}). In the latter case, the identities are concealed, and after the
+   *     bootstrap so are the addresses. With {@link Verdict#UNAVAILABLE}, early pre-release
+   *     versions (previews 1 to 3) forward the member list of a third member here, and the
+   *     requester ignores that list
    * @param incarnation the latest known {@linkplain Sender#incarnation() incarnation} of the
    *     requester, if the request was refused because its incarnation was lower
    * @since 0.1

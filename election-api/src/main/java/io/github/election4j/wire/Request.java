@@ -5,7 +5,7 @@
 package io.github.election4j.wire;
 
 /**
- * A message to which a member responds with a single {@link Reply}.
+ * A message that asks a member for a {@link Reply}.
  *
  * @since 0.1
  */

@@ -5,12 +5,13 @@
 package io.github.election4j.wire;
 
 /**
- * The first part of every request between members.
+ * The first part of every {@link PeerRequest}. In the {@linkplain PeerRequest.PreVoteRequest state
+ * reports} of replicas, the term and the round are 0.
  *
  * @param sender the member that sends the request
  * @param term the sender's current term
- * @param round the sender's number for this round of requests; the number increases for as long as
- *     the sender's process runs, and the reply echoes it
+ * @param round the sender's number for this round of requests, which the reply echoes. Each new
+ *     round has a higher number, until the member restarts
  * @since 0.1
  */
 public record RequestHeader(Sender sender, long term, long round) {

@@ -5,18 +5,22 @@
 package io.github.election4j.wire;
 
 /**
- * The sender of a message.
+ * The sender of a message. In a {@link ControlReply.StatusReply} and in the {@linkplain
+ * PeerRequest.PreVoteRequest state reports} of replicas, some components have other meanings. A
+ * refusal that conceals the identity contains the default priority, and may contain 0 as the
+ * incarnation.
  *
  * @param id the sender's member id
  * @param incarnation a number that distinguishes the starts of the sender. A persistent member
  *     counts its starts, and begins again at 1 if it has lost its disk. A replica starts with its
  *     wall-clock time, and a member with {@code volatileVotes()} starts with a random number. A
  *     receiver refuses a request if it knows a higher incarnation with the same id and identity
- * @param identity the random number that identifies the sender's state directory or, for a replica,
- *     its state in memory. The value is {@link ConfigurationMember#VOLATILE_IDENTITY} with {@code
- *     volatileVotes()}, and 0 in a reply that conceals the identity
- * @param priority the sender's configured priority; for an initial member, this value applies until
- *     the leader records the priority in a configuration
+ * @param identity the random number that identifies the sender's state directory, its custom vote
+ *     store or, for a replica, its state in memory. The value is {@link
+ *     ConfigurationMember#VOLATILE_IDENTITY} with {@code volatileVotes()}, and 0 in a reply that
+ *     conceals the identity
+ * @param priority the priority with which the sender was started. For an initial member, this value
+ *     can apply until the leader records a priority in a configuration
  * @since 0.1
  */
 public record Sender(String id, long incarnation, long identity, int priority) {
@@ -36,7 +40,7 @@ public record Sender(String id, long incarnation, long identity, int priority) {
    *
    * @param id the sender's member id
    * @param incarnation distinguishes the starts of the sender
-   * @param identity the identity of the sender's state directory
+   * @param identity the sender's {@link #identity()}
    */
   public Sender(String id, long incarnation, long identity) {
     this(id, incarnation, identity, DEFAULT_PRIORITY);

@@ -21,13 +21,16 @@ public enum Verdict {
    */
   LEADER_ALIVE(2),
   /**
-   * The request's term is not higher than the voter's term. A voter grants a vote only in a higher
-   * term, unless it repeats its vote for the same candidate.
+   * The request's term, or the proposed term of a pre-vote, is not higher than the voter's term. A
+   * voter grants a vote only in a higher term, unless it repeats its vote for the same candidate.
    */
   TERM_NOT_NEWER(3),
   /** The request's configuration is older than the answering member's configuration. */
   CONFIGURATION_OLDER(4),
-  /** The answering member's configuration does not contain the sender. */
+  /**
+   * The answering member's configuration does not contain the sender, or the sender uses the
+   * answering member's own id.
+   */
   NOT_A_MEMBER(5),
   /**
    * The sender is a member, but not a voter that may lead. In the reply to a {@link
@@ -42,11 +45,15 @@ public enum Verdict {
    */
   STALE_INCARNATION(8),
   /**
-   * The sender's state directory has changed since the sender first confirmed a configuration, for
+   * The sender's {@link Sender#identity()} is not the one that the cluster has recorded, for
    * example because its disk was wiped.
    */
   WRONG_IDENTITY(9),
-  /** The sender and the answering member were started with different lists of initial members. */
+  /**
+   * The configurations of the sender and the answering member have different {@linkplain
+   * Configuration#origin() origins}, for example because the two were started with different lists
+   * of initial members.
+   */
   FOUNDERS_DIFFER(10),
   /**
    * The answering member cannot grant the request at present. This happens, for example, if that
@@ -64,8 +71,8 @@ public enum Verdict {
   ANOTHER_ALIVE(13),
   /**
    * The heartbeat was a duplicate, or arrived after a later heartbeat from the same leader. The
-   * heartbeat does not extend the follower's commitment to the lease, and the leader ignores this
-   * answer.
+   * heartbeat does not extend the follower's commitment to the lease, and the leader does not count
+   * this answer toward its lease.
    */
   ALREADY_HEARD(14);
 

@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Encodes and decodes the messages of one group. This is the only class that a transport needs in
- * order to carry the messages. Immutable; all methods are thread-safe and none blocks.
+ * Encodes and decodes the messages of one group. With this class, a transport can carry the
+ * messages without knowing their fields. Immutable; all methods are thread-safe and none blocks.
  *
  * <p>The bytes begin with the magic {@code E4JM}, the protocol version (one byte), the kind of
  * message (one byte) and the name of the group. The fields follow in the order of the record
@@ -19,8 +19,9 @@ import java.nio.charset.StandardCharsets;
  * only with {@link Verdict#STALE_INCARNATION}. The bytes do not contain the total length: a
  * transport over a byte stream must send the length first.
  *
- * <p>For any input, decoding either returns a message or throws a {@link WireFormatException}; no
- * other exception is thrown. Decoding allocates at most a small multiple of the size of its input.
+ * <p>For any bytes, decoding either returns a message or throws a {@link WireFormatException}; no
+ * other exception is thrown. Decoding checks each length against the size of the input before it
+ * allocates memory for the field.
  *
  * @since 0.1
  */
@@ -89,8 +90,8 @@ public final class WireCodec {
    *
    * @param bytes one whole envelope; not null. The array is neither modified nor retained
    * @return the envelope
-   * @throws WireFormatException in the same cases as {@link #decode(byte[])}, and if the message is
-   *     not an envelope
+   * @throws WireFormatException if the bytes are not an envelope of this group and protocol
+   *     version; {@link WireFormatException#fault()} gives the reason
    */
   public Envelope decodeEnvelope(byte[] bytes) throws WireFormatException {
     requireSize(bytes.length);
@@ -116,8 +117,8 @@ public final class WireCodec {
    *
    * @param bytes one whole message; not null. The array is neither modified nor retained
    * @return the message
-   * @throws WireFormatException if the bytes are not a message of this group and protocol version;
-   *     {@link WireFormatException#fault()} gives the reason
+   * @throws WireFormatException if the bytes are not a request or a reply of this group and
+   *     protocol version; {@link WireFormatException#fault()} gives the reason
    */
   public Message decode(byte[] bytes) throws WireFormatException {
     return decode(bytes, 0, bytes.length);

@@ -8,7 +8,8 @@ import java.io.IOException;
 import java.util.Objects;
 
 /**
- * Thrown if the input is not a valid message, or is a message that this member does not accept.
+ * Thrown if the input is not a valid message or vote record, or is a message that this member does
+ * not accept.
  *
  * @since 0.1
  */
@@ -24,9 +25,11 @@ public final class WireFormatException extends IOException {
   public enum Fault {
     /** The bytes do not begin with the expected magic number. */
     BAD_MAGIC,
-    /** This member does not support the protocol version. */
+    /**
+     * This member does not support the protocol version, or the format version of a vote record.
+     */
     UNKNOWN_VERSION,
-    /** The kind of message is unknown. */
+    /** The kind of message is unknown, or an envelope was decoded as a request or a reply. */
     UNKNOWN_KIND,
     /** The message is not the request, reply or envelope that was expected. */
     WRONG_KIND,
@@ -34,9 +37,13 @@ public final class WireFormatException extends IOException {
     WRONG_GROUP,
     /** The input ends before the message is complete. */
     TRUNCATED,
-    /** A length exceeds its bound, or more bytes follow the last field. */
+    /**
+     * The input, a string or a list is too long, or more bytes follow the last field. An oversized
+     * list of peer reports or an oversized envelope body can be reported as {@link #BAD_VALUE}
+     * instead.
+     */
     OVERSIZED,
-    /** A field's value is out of range. */
+    /** A field's value is invalid, such as a number that is out of range or malformed UTF-8. */
     BAD_VALUE
   }
 
@@ -46,7 +53,7 @@ public final class WireFormatException extends IOException {
   /**
    * Creates an exception for the given kind of error.
    *
-   * @param fault the kind of error
+   * @param fault the kind of error; not null
    * @param detail the value that was found and the value that was expected
    */
   public WireFormatException(Fault fault, String detail) {

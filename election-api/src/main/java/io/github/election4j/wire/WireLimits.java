@@ -7,8 +7,8 @@ package io.github.election4j.wire;
 /**
  * The bounds of the values in messages and vote records.
  *
- * <p>Received values are checked against these bounds before they are used, so no peer can make a
- * member allocate memory without limit or adopt an arbitrarily high term.
+ * <p>Received values are checked against these bounds before they are used, so a message cannot
+ * make a member allocate memory without limit or adopt a term above {@link #MAX_TERM}.
  *
  * @since 0.1
  */
@@ -21,8 +21,7 @@ public final class WireLimits {
   public static final int MAX_ADDRESS_BYTES = 512;
 
   /**
-   * The maximum length of human-readable text, such as a reason or a failure message, in bytes of
-   * UTF-8.
+   * The maximum length of the diagnosis or the detail in a reply to an operator, in bytes of UTF-8.
    */
   public static final int MAX_TEXT_BYTES = 4_096;
 
@@ -43,10 +42,13 @@ public final class WireLimits {
    */
   public static final long MAX_PROMISE_NANOS = 3_600_000_000_000L;
 
-  /** The highest priority of a member; a priority of 0 makes a member a witness. */
+  /** The highest priority of a member; a priority of 0 makes a voter a witness. */
   public static final int MAX_PRIORITY = 1_000_000;
 
-  /** The size of the largest encoded message that a member sends or accepts, in bytes. */
+  /**
+   * The size of the largest encoded message that a member sends or accepts, in bytes. A transport
+   * may have a lower limit.
+   */
   public static final int MAX_MESSAGE_BYTES = 256 * 1_024;
 
   /** The maximum size of an encoded vote record, in bytes. */
@@ -63,7 +65,7 @@ public final class WireLimits {
   /**
    * Returns whether a string is a valid member id or group name. Messages and vote records may
    * contain only such names. Names also appear in commands ({@code ID=HOST:PORT}), logs and
-   * certificates, so characters with a special meaning there are not allowed.
+   * certificates, so characters such as spaces, commas and equals signs are not allowed.
    *
    * @param name the string to check; not null
    * @return true if the string follows {@link #NAME_RULE}

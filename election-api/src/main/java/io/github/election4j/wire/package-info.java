@@ -7,8 +7,8 @@
  * of both.
  *
  * <p>The messages and records are immutable values. Their constructors throw {@link
- * java.lang.IllegalArgumentException} if a value is out of bounds. A transport needs only {@link
- * io.github.election4j.wire.WireCodec} to carry the messages. This package does not depend on the
- * other exported packages of the library.
+ * java.lang.IllegalArgumentException} if a value is out of bounds. A transport uses {@link
+ * io.github.election4j.wire.WireCodec} to convert the messages to and from bytes. This package does
+ * not depend on the packages {@code io.github.election4j} and {@code io.github.election4j.spi}.
  */
 package io.github.election4j.wire;
