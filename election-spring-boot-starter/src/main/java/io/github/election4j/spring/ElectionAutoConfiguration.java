@@ -24,8 +24,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Auto-configures an {@link Election} bean named {@code election} from the {@code election.*}
- * properties. The member votes as soon as it has started, becomes eligible to lead when the
- * application is ready, and hands over when the shutdown begins. With Actuator, the health
+ * properties. The member joins the election as soon as it has started, becomes eligible to lead
+ * when the application is ready, and hands over when the shutdown begins. With Actuator, the health
  * indicators {@code election} and {@code electionVote} are registered, and with Micrometer, the
  * meters {@code election.*}.
  *

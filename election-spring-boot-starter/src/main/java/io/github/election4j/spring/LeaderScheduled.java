@@ -34,14 +34,16 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>The method takes no parameter, or a {@link ScheduledRun}. It is called through the bean's
  * proxy, so a transaction commits inside the run. A direct call is an ordinary call, on any
- * replica. The starter warns if the method's transaction would commit after a checked exception
- * that the method declares; it does not check the methods that the job calls.
+ * replica. The starter warns if the method has a read-write transaction that lacks a rollback rule
+ * for a checked exception that the method declares; it does not check the methods that the job
+ * calls.
  *
- * <p>Each run gets the same metrics and traces as a run of a {@code Scheduled} method, and runs
- * inside the {@code TaskDecorator} of the scheduler that would run such a method. By default it
- * runs on a platform thread, or on a virtual thread if {@code spring.threads.virtual.enabled} is
- * true. The property {@code election.platform-threads} overrides that choice. If the application
- * defines its own {@link Election} bean, that bean's builder chooses the threads.
+ * <p>Each run gets the same Micrometer metrics and traces as a run of a {@code Scheduled} method,
+ * and runs inside the {@code TaskDecorator} of the scheduler that would run such a method. By
+ * default it runs on a platform thread, or on a virtual thread if {@code
+ * spring.threads.virtual.enabled} is true. The property {@code election.platform-threads} overrides
+ * that choice. If the application defines its own {@link Election} bean, that bean's builder
+ * chooses the threads.
  *
  * <p><b>A run that ignores its interrupt, as JDBC and JPA do on a platform thread, can overlap the
  * next leader's repetition or next tick:</b> see {@link ScheduledRun#isValid()}.
@@ -53,20 +55,23 @@ import org.springframework.aot.hint.annotation.Reflective;
  *       is a Kotlin {@code suspend} function. A hand-over would not wait for the work.
  *   <li>The method is also {@code Scheduled}, so it would run on every replica.
  *   <li>{@link #scheduler} is set, or {@link #zone} is set without {@link #cron}.
- *   <li>The method has other parameters or an invalid schedule, the proxy cannot intercept it, or
- *       its bean is a prototype.
+ *   <li>The method has other parameters or an invalid schedule, or the proxy cannot intercept it.
+ *   <li>The bean is neither a singleton nor behind a scoped proxy.
+ *   <li>The job's name is too long, or another job has that name.
  * </ul>
  *
  * <p>Lazy beans with jobs are created at the start. If a lazy {@code Bean} method declares a return
  * type that lacks the annotation, the jobs begin only when the bean is first used, so declare the
- * class itself. The jobs of a bean in a scope, such as {@code RefreshScope}, are called on the
- * scope's current bean, and follow a refreshed schedule. The jobs of a destroyed bean end.
+ * class itself. The jobs of a bean behind a scoped proxy, as with {@code RefreshScope}, are called
+ * on the scope's current bean, and follow a refreshed schedule. The jobs of a destroyed singleton
+ * end. A {@code ConfigurationProperties} bean is an exception: its jobs continue, because Spring
+ * Cloud destroys and initializes such a bean at each refresh.
  *
  * <p>Without a {@link #name}, the job's name is {@code beanName.methodName}. If the annotation is
  * repeated on a method, each further annotation defines a separate job, with the suffix {@code #2},
- * {@code #3} and so on. These jobs wait for each other. Annotated overloads of a method continue
- * that numbering. An overriding method that is not annotated inherits the annotation. This
- * annotation can also be used as a meta-annotation.
+ * {@code #3} and so on. Identical annotations count as one. The method's jobs wait for each other.
+ * Annotated overloads of a method continue that numbering. An overriding method that is not
+ * annotated inherits the annotation. This annotation can also be used as a meta-annotation.
  *
  * @since 0.1
  */
@@ -113,7 +118,8 @@ public @interface LeaderScheduled {
   String fixedRateString() default "";
 
   /**
-   * The delay from the end of a run to the start of the next. Each leadership begins with a run.
+   * The delay from the end of a run to the start of the next. Each leadership begins with a run, as
+   * soon as any {@link #initialDelay} has passed.
    *
    * @return the delay in {@link #timeUnit}
    */
@@ -146,7 +152,8 @@ public @interface LeaderScheduled {
    * time. <b>A newly deployed job also runs its latest tick at once,</b> if that tick is younger
    * than this time, and a finished run is repeated if its records were lost: see {@link
    * Schedule#atLeastOnceWithin}. This attribute needs {@link #cron} or {@link #fixedRate}. The
-   * interrupted run can overlap the repetition: see {@link ScheduledRun#isValid()}.
+   * interrupted run can overlap the repetition: see {@link ScheduledRun#isValid()}. With {@code
+   * election.standalone}, no tick from before the application's start is run.
    *
    * @return a number in {@link #timeUnit}, or a duration such as {@code 6h}; by default an
    *     interrupted run is not repeated

@@ -68,8 +68,8 @@ public final class Settings {
           new Setting(BEHAVIOUR, "replica-address HOST:PORT", "the address of this replica")
               .reads(text -> text, ElectionBuilder::replicaAddress)
               .byDefault(
-                  "the first free address of this machine in the replica list, or the address of"
-                      + " the machine's host name")
+                  "the first free address of this machine in the replica list; if a DNS name or a"
+                      + " list of pods has none, the address of the machine's host name")
               .variable("ELECTION_REPLICA_ADDRESS"),
           new Setting(
                   BEHAVIOUR,
@@ -80,7 +80,7 @@ public final class Settings {
               .byDefault(
                   "0ms for a fixed list, pods or localhost; for a DNS name, 40s plus the JVM's DNS"
                       + " cache time, which a Java program counts as at least 30s: usually 70s, or"
-                      + " 41s with election run"),
+                      + " 41s with the command's image"),
           new Setting(
                   BEHAVIOUR,
                   "minimum-founders N",
@@ -144,7 +144,8 @@ public final class Settings {
           new Setting(
                   TIMING,
                   "heartbeat TIME",
-                  "interval between the leader's heartbeats"
+                  "interval between the leader's heartbeats, which can grow when the lease is"
+                      + " lengthened"
                       + changesDefaults("--election-timeout, --lease, --rpc-timeout"))
               .reads(SettingValues::duration, ElectionBuilder::heartbeatInterval)
               .shows(builder -> SettingValues.text(builder.settings().timing().heartbeatInterval()))
@@ -152,7 +153,7 @@ public final class Settings {
           new Setting(
                   TIMING,
                   "election-timeout MIN..MAX",
-                  "time without a heartbeat before an election starts"
+                  "how long a follower waits for a silent leader before it starts an election"
                       + changesDefaults("--heartbeat, --lease, --rpc-timeout"))
               .reads(
                   SettingValues::durationRange,
@@ -174,16 +175,17 @@ public final class Settings {
           new Setting(
                   TIMING,
                   "rpc-timeout TIME",
-                  "timeout of one request"
+                  "timeout of a heartbeat and of most other requests"
                       + changesDefaults("--heartbeat, --election-timeout, --lease"))
               .reads(SettingValues::duration, ElectionBuilder::rpcTimeout)
               .shows(builder -> SettingValues.text(builder.settings().timing().rpcTimeout())),
           new Setting(
                   BEHAVIOUR,
                   "priority N",
-                  "election priority at the cluster's first start; later, use election members add."
-                      + " Higher values are preferred, and a member with 0 does not lead. If"
-                      + " election run has several groups, the default differs by group")
+                  "election priority of an initial member at its first start; later, use election"
+                      + " members add. Higher values are preferred, and a member with 0 does not"
+                      + " lead. If election run has several groups, a persistent member's default"
+                      + " differs by group. A replica refuses this setting")
               .reads(
                   SettingValues.wholeNumber(0, WireLimits.MAX_PRIORITY), ElectionBuilder::priority)
               .shows(builder -> Integer.toString(Member.DEFAULT_PRIORITY)),
@@ -218,8 +220,8 @@ public final class Settings {
           new Setting(
                   BEHAVIOUR,
                   "yield-after TIME",
-                  "hand over to a member of higher priority once it has been reachable for this"
-                      + " long, or never")
+                  "hand over to an eligible voter of higher priority once it has been reachable for"
+                      + " this long, or never; not for replicas")
               .reads(SettingValues::durationOrNever, ElectionBuilder::yieldAfter)
               .byDefault("never"),
           new Setting(
@@ -227,7 +229,8 @@ public final class Settings {
                   "first-term-from-clock",
                   "take the first term of a new cluster from the wall clock instead of starting at"
                       + " 1, so that fencing tokens keep increasing even if the cluster is"
-                      + " recreated, unless it was ever recovered; always on for replicas")
+                      + " recreated, unless it was ever recovered or the clock is behind; always on"
+                      + " for replicas")
               .reads(SettingValues::flag, ElectionBuilder::firstTermFromClock),
           new Setting(
                   LIBRARY,
@@ -253,14 +256,15 @@ public final class Settings {
                   "grace period: how long a hand-over waits for tasks and jobs to end. A value"
                       + " replaces both defaults, so a value below 15s shortens the wait for"
                       + " scheduled jobs. Unless --close-timeout is set, that timeout becomes 1.5"
-                      + " times this value, and at least 2s")
+                      + " times this value, and at least 2s. With election.standalone in Spring"
+                      + " Boot, scheduled jobs have the default of tasks")
               .reads(SettingValues::durationOrZero, ElectionBuilder::taskGrace)
               .byDefault("1s for tasks, 15s for scheduled jobs")
               .alsoNamed("grace"),
           new Setting(
                   LIBRARY,
                   "close-timeout TIME",
-                  "how long close() may take, apart from the time that a replica needs to leave its"
+                  "timeout of close(), apart from the time that a replica needs to leave its"
                       + " cluster. Unless --task-grace is set, a value below 22.5s also shortens"
                       + " the grace period of scheduled jobs, to two thirds of this value")
               .reads(SettingValues::closeTimeout, ElectionBuilder::closeTimeout)
@@ -283,7 +287,7 @@ public final class Settings {
 
   /** Returns the end of the help text of a setting from which the other times are derived. */
   private static String changesDefaults(String options) {
-    return "; setting it, even to the default, changes the defaults of "
+    return "; setting it, even to the default, can change the defaults of "
         + options
         + " and --stretch-up-to (see --timing)";
   }
