@@ -69,8 +69,9 @@ public final class ElectionRecovery {
    * @return the recovered state
    * @throws ConfigurationException if the members violate the {@link MembershipRules}, or another
    *     argument is out of range; the exception lists all errors, and nothing was changed
-   * @throws ElectionException if the directory is in use, does not contain a vote record, holds
-   *     several groups, belongs to a member that is not in the list, or cannot be read or written
+   * @throws ElectionException if the directory cannot be recovered, for example because it is in
+   *     use, does not contain a vote record, holds several groups, belongs to a member that is not
+   *     in the list, or cannot be read or written
    */
   public static io.github.election4j.Recovered replaceMembers(
       Path stateDirectory, List<Member> members, Duration longestLease) {
@@ -119,8 +120,9 @@ public final class ElectionRecovery {
    * @return the recovered state of each group, ordered by group
    * @throws ConfigurationException if the members violate the {@link MembershipRules}, or another
    *     argument is out of range; the exception lists all errors, and nothing was changed
-   * @throws ElectionException if the directory has no record of a group, is in use, belongs to a
-   *     member that is not in the list, or cannot be read or written
+   * @throws ElectionException if the directory cannot be recovered, for example because it has no
+   *     record of a group, is in use, belongs to a member that is not in the list, or cannot be
+   *     read or written
    */
   public static List<io.github.election4j.Recovered> replaceMembersOfGroups(
       Path stateDirectory,

@@ -74,7 +74,7 @@
  *   <dd>One per lookup that checks a host name in a replica list.
  * </dl>
  *
- * <p><b>Nothing that a lease depends on waits</b> for a disk, a logger, application code or the
+ * <p><b>No thread that a lease depends on waits</b> for a disk, a logger, application code or the
  * scheduler of virtual threads:
  *
  * <ul>
