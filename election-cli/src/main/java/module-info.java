@@ -5,7 +5,7 @@
 
 /**
  * The {@code election} command. The engine, {@code io.github.election4j.core}, is loaded as a
- * service, so a runtime image must list that module explicitly.
+ * service, so {@code jlink} does not add that module to a runtime image by default.
  */
 module io.github.election4j.cli {
   requires io.github.election4j;

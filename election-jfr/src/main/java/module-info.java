@@ -20,7 +20,7 @@
  * <p>The field {@code took} is more exact than {@code duration}. Only {@code ForcedWrite} has a
  * threshold, of 20 ms, which {@code
  * -XX:StartFlightRecording:+io.github.election4j.ForcedWrite#threshold=1ms,filename=recording.jfr}
- * changes. An event without a duration is never recorded if you give it a threshold.
+ * changes. An event without a duration is never recorded if you give it a threshold above 0.
  *
  * @provides io.github.election4j.spi.ElectionObserverProvider that writes the events
  */

@@ -11,7 +11,7 @@ import java.lang.management.ManagementFactory;
 import javax.management.JMException;
 
 /**
- * Registers a bean for each member of this JVM. For {@code ServiceLoader}.
+ * Registers an {@link ElectionMXBean} when a member starts. For {@code ServiceLoader}.
  *
  * @since 0.1
  */

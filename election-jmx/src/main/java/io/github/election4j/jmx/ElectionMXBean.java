@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * The management interface of a member, with its state, its counters and its admin commands. The
  * bean is registered soon after the start of the member, and unregistered when the member is
- * closed. Its name is
+ * closed. A {@code ManualElection} has no bean. The name of the bean is
  *
  * <pre>io.github.election4j:type=Election,group=GROUP,member=ID</pre>
  *
@@ -18,17 +18,17 @@ import java.util.Map;
  * with the same group and id in one JVM, for example in tests, also has {@code instance=2}. A
  * replica that moves to another address keeps the name with its first id.
  *
- * <p>Each attribute has the current value at the moment of reading. Durations are in seconds. A
- * string attribute whose value is unknown is empty.
+ * <p>Each attribute has the current value at the moment of reading. Durations are in seconds.
  *
  * <p><b>Notifications.</b> The bean emits {@value #GAINED} when the member becomes the active
  * leader, and {@value #LOST} once when it loses the leadership. The message is human-readable; the
  * user data is the term, a {@code Long}.
  *
- * <p><b>Admin commands.</b> Every client of the MBean server may invoke the operations; {@code
- * allowAdmin} does not apply here. The operations block until they are carried out, for ten seconds
- * at most. If an operation fails or times out, it throws {@link IllegalStateException} with the
- * reason. After a timeout, the hand-over may still complete.
+ * <p><b>Admin commands.</b> The bean does not check who invokes its operations, and {@code
+ * allowAdmin} does not apply, so restrict the access to the MBean server. The operations block
+ * until they are carried out, for ten seconds at most. If an operation fails or times out, it
+ * throws {@link IllegalStateException} with the reason. After a timeout, the hand-over may still
+ * complete.
  *
  * @since 0.1
  */
@@ -92,7 +92,7 @@ public interface ElectionMXBean {
   /**
    * Returns whether the member is ready: see {@link io.github.election4j.ElectionHealth}.
    *
-   * @return true if the member is ready; false during each election, for example
+   * @return true if the member is ready; false while it knows no leader, for example
    */
   boolean isReady();
 
@@ -120,7 +120,7 @@ public interface ElectionMXBean {
   /**
    * Returns this member's remaining lease time.
    *
-   * @return seconds; 0 if the member holds no lease
+   * @return seconds; 0 unless the member is the active leader
    */
   double getLeaseRemaining();
 
@@ -128,7 +128,8 @@ public interface ElectionMXBean {
    * Returns the shortest remaining lease time at any renewal, in the latest leadership of this
    * member. A further delay of this length would have ended the leadership.
    *
-   * @return seconds; NaN if no lease was renewed yet
+   * @return seconds; NaN until that leadership has renewed its lease, and 0 if the leadership ended
+   *     because its lease expired
    */
   double getLeaseMargin();
 
@@ -170,17 +171,18 @@ public interface ElectionMXBean {
   }
 
   /**
-   * Returns how many more voters must answer before a leader can be elected.
+   * Returns how many voters are missing for a quorum, in this member's view: see {@link
+   * io.github.election4j.ElectionStatus#missingVoters()}.
    *
-   * @return 0 while a leader is known
+   * @return the number; 0 while a leader is known, and while {@link #getMembers()} is empty
    */
   int getMissingVoters();
 
   /**
-   * Returns why the member has no leader, why the leader does not reach it, or what its hand-over
-   * is waiting for.
+   * Returns what the member is waiting for, for example why it has no leader: see {@link
+   * io.github.election4j.ElectionStatus#diagnosis()}.
    *
-   * @return an empty string if none of these applies
+   * @return an empty string if there is nothing to explain, and after the member has stopped
    */
   String getDiagnosis();
 
@@ -194,21 +196,24 @@ public interface ElectionMXBean {
   /**
    * Returns the configuration that is in effect at this member.
    *
-   * @return the id of the configuration, as {@code term.version}
+   * @return the id of the configuration, as {@code term.version}; {@code 0.0} if the member has no
+   *     configuration yet
    */
   String getConfiguration();
 
   /**
    * Returns the members of the cluster.
    *
-   * @return the ids of the members, sorted
+   * @return the ids of the members, sorted; empty if this member has not joined a cluster yet
    */
   List<String> getMembers();
 
   /**
    * Returns the counters of the member since its start, as returned by {@link
    * io.github.election4j.NamedCounters#byPath()}, such as {@code heartbeats.sent} and {@code
-   * elections.lost.TIMED_OUT}. The map has no entry for a kind that has not occurred.
+   * elections.lost.TIMED_OUT}. A counter that {@link io.github.election4j.ElectionCounters} breaks
+   * down by an enum, such as {@code elections.lost}, has entries only for the constants that have
+   * occurred.
    *
    * @return counts, and times in seconds unless the name has another unit, as {@code
    *     shutdown-millis} does
@@ -216,17 +221,19 @@ public interface ElectionMXBean {
   Map<String, Double> getCounters();
 
   /**
-   * Makes this leader hand over to the best successor.
+   * Makes this leader hand over to the best successor: see {@link
+   * io.github.election4j.Election#resign}.
    *
-   * @return the id of the next leader
+   * @return the id of the next leader, which can be this member again
    */
   String resign();
 
   /**
-   * Makes this leader hand over to the given member.
+   * Makes this leader hand over to the given member: see {@link
+   * io.github.election4j.Election#transferTo}.
    *
-   * @param successor the id of that member
-   * @return the same id, once it leads
+   * @param successor the id of that member; not null
+   * @return the same id, once that member is elected
    */
   String transferTo(String successor);
 }

@@ -57,6 +57,9 @@ import java.util.stream.IntStream;
  * member is kept in memory until the cluster is closed, so it survives a restart of the member. An
  * engine, that is the module {@code io.github.election4j.core}, must be available at run time.
  *
+ * <p>A member counts as <em>running</em> until this cluster stops it, even if the member has failed
+ * or the test has closed its {@link Election} directly.
+ *
  * <p>All methods may be called from any thread; only one thread at a time may start or stop a given
  * member. No argument may be null.
  *
@@ -80,7 +83,8 @@ public final class InMemoryCluster implements AutoCloseable {
 
   /**
    * Starts a cluster with the short timeouts of {@link ElectionSettings.Timing#LOCAL}, whose
-   * members are called {@code n1}, {@code n2} and so on.
+   * members are called {@code n1}, {@code n2} and so on. On a slow network the timeouts {@linkplain
+   * ElectionBuilder#stretchUpTo(Duration) grow}.
    *
    * @param size how many members; at least 1
    * @return a running cluster, to be closed by the caller
@@ -90,9 +94,9 @@ public final class InMemoryCluster implements AutoCloseable {
   }
 
   /**
-   * Returns a builder for a cluster with custom members or settings. The members use the short
-   * timeouts of {@link ElectionSettings.Timing#LOCAL}, unless {@link Builder#each} sets other
-   * timeouts.
+   * Returns a builder for a cluster with custom members or settings. The members start with the
+   * short timeouts of {@link ElectionSettings.Timing#LOCAL}, unless {@link Builder#each} sets
+   * timeouts that differ from the defaults of {@link ElectionBuilder}.
    *
    * @return a new builder
    */
@@ -317,7 +321,7 @@ public final class InMemoryCluster implements AutoCloseable {
 
   /**
    * Stops all members at once, without a hand-over, and closes the network. Blocks for as long as
-   * {@link Election#close} does. Idempotent.
+   * {@link Election#close} and {@link InMemoryNetwork#close} do. Idempotent.
    */
   @Override
   public void close() {

@@ -78,7 +78,8 @@ public final class InMemoryNetwork implements AutoCloseable {
 
   /**
    * Returns the seed for random faults. Print the seed when a test fails, and pass it to the
-   * constructor to get the same faults again.
+   * constructor to get the same sequence of faults again. Which messages they affect depends on the
+   * timing of the threads.
    *
    * @return the seed
    */
@@ -205,8 +206,8 @@ public final class InMemoryNetwork implements AutoCloseable {
 
   /**
    * Closes every transport that is still open, and drops the messages in transit. Waits at most a
-   * second for the handlers of each transport. Idempotent. A transport cannot be opened on this
-   * network afterwards.
+   * second for the handlers of each transport, and then at most one more second in total.
+   * Idempotent. A transport cannot be opened on this network afterwards.
    */
   @Override
   public void close() {

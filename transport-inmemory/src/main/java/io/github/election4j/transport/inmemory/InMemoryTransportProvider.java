@@ -13,10 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * The transport named {@code inmemory}: all members of this JVM that choose it by name reach each
- * other, over one network without faults. An address is any text of 1 to 512 bytes without blanks.
- * A test that needs a private network or fault injection uses {@link InMemoryNetwork#transport}
- * instead.
+ * The transport named {@code inmemory}: all members of this JVM that choose it by name share one
+ * network without faults. An address is any text of 1 to 512 bytes without blanks or control
+ * characters. Two members cannot share an address, even if they belong to different groups. A test
+ * that needs a private network or fault injection uses {@link InMemoryNetwork#transport} instead.
  *
  * <p>If no other transport is installed, a member that names no transport also gets this one, and a
  * warning is logged once in the process.

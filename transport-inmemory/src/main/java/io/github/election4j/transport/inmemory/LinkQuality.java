@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
  * @param jitter the maximum additional delay; the additional delay is uniformly distributed between
  *     0 and this value
  * @param loss the probability that a message is lost, 0 to 1
- * @param duplication the probability that a message arrives twice, each copy with a jitter of its
- *     own, 0 to 1
+ * @param duplication the probability that a message which is not lost arrives twice, each copy with
+ *     a jitter of its own, 0 to 1
  * @param reordering which messages are overtaken by later ones
  * @since 0.1
  */
@@ -79,7 +79,7 @@ public record LinkQuality(
   /**
    * Returns a copy with the given probability of duplication.
    *
-   * @param probability the probability that a message arrives twice, 0 to 1
+   * @param probability the probability that a message which is not lost arrives twice, 0 to 1
    * @return the changed quality
    */
   public LinkQuality withDuplication(double probability) {

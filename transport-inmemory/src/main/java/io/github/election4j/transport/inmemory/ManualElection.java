@@ -105,8 +105,8 @@ import java.util.function.UnaryOperator;
  *       afterwards.
  *   <li>There are no events for changes of the role or the members, and the counters of elections
  *       and messages are zero.
- *   <li>A call that ends a leadership waits for the tasks, for at most the task grace period,
- *       unless the call is made from a task. The grace period is 10 s by default.
+ *   <li>A call that ends a leadership waits for the tasks and jobs, for at most the task grace
+ *       period, unless the call is made from a task or job. The grace period is 10 s by default.
  *   <li>The delays of {@link OnFailure} do not apply: a failed task runs again at the next {@link
  *       #grant()}. Likewise {@link #syncMembers} calls its supplier once in each leadership.
  *   <li>{@link #resign} hands over to an imaginary member, {@code other}, and {@link #transferTo}
@@ -276,10 +276,13 @@ public final class ManualElection implements Election {
   }
 
   /**
-   * Makes this member the active leader in a new term, and starts its tasks. If the member is not
-   * eligible, it becomes the leader as soon as it becomes eligible, because the grant remains in
-   * effect until a method such as {@link #lose()} or {@link #handOver()} revokes it. If the member
-   * is already the leader, failed tasks that have a failure policy run again.
+   * Makes this member the active leader in a new term, and starts its tasks. If the member is
+   * already the leader, failed tasks that have a failure policy run again.
+   *
+   * <p>After {@code eligible(false)}, the member becomes the leader only at {@code eligible(true)}.
+   * While a hand-over waits for a job, the member becomes the leader only when that wait has ended.
+   * The grant remains in effect until a method such as {@link #lose()} or {@link #handOver()}
+   * revokes it.
    *
    * @return this election
    * @throws IllegalStateException if this election is closed
@@ -298,10 +301,11 @@ public final class ManualElection implements Election {
   }
 
   /**
-   * Ends the leadership as a network failure would, and waits for the tasks. {@link
-   * Leadership#isHandingOver()} returns false to the tasks, and afterwards no leader is known. If
-   * called during a hand-over, this method interrupts the jobs that were finishing, and does not
-   * wait.
+   * Ends the leadership as a network failure would, and waits for the tasks and jobs as the
+   * {@linkplain ManualElection class description} explains. {@link Leadership#isHandingOver()}
+   * returns false to the tasks, and afterwards no leader is known. If called during a hand-over,
+   * this method interrupts the jobs that were finishing, and does not wait. The successor of that
+   * hand-over can still become the leader.
    *
    * @throws IllegalStateException if this election is closed
    */
@@ -315,9 +319,9 @@ public final class ManualElection implements Election {
   }
 
   /**
-   * Ends the leadership with a hand-over, and waits for the tasks. {@link
-   * Leadership#isHandingOver()} returns true to the tasks, and afterwards the member {@code other}
-   * is the leader.
+   * Ends the leadership with a hand-over, and waits for the tasks and jobs as the {@linkplain
+   * ManualElection class description} explains. {@link Leadership#isHandingOver()} returns true to
+   * the tasks, and afterwards the member {@code other} is the leader.
    *
    * @throws NotLeaderException if this member does not lead
    * @throws IllegalStateException if this election is closed
@@ -327,13 +331,13 @@ public final class ManualElection implements Election {
   }
 
   /**
-   * Moves the clock forward, and starts the runs that are then due. Those runs have their own
-   * threads, and may not have reached the job's code when this method returns; {@link #awaitJobs}
-   * waits for their end. The clock jumps, so if it passes several ticks of a job, only the latest
-   * tick runs. A run that is under way ends before or after the jump, which matters for a fixed
-   * delay, so call {@link #awaitJobs} first if such a job has just started.
+   * Moves the clock forward and, if this member leads, starts the runs that are then due. Those
+   * runs have their own threads, and may not have reached the job's code when this method returns;
+   * {@link #awaitJobs} waits for their end. The clock jumps, so if it passes several ticks of a
+   * job, only the latest tick runs. A run that is under way ends before or after the jump, which
+   * matters for a fixed delay, so call {@link #awaitJobs} first if such a job has just started.
    *
-   * @param time 0 to 100 years
+   * @param time 0 to 100 years; the sum of all calls must not exceed 290 years
    * @return this election
    * @throws IllegalArgumentException if the time is out of range
    * @throws IllegalStateException if this election was created without a start time
@@ -354,8 +358,8 @@ public final class ManualElection implements Election {
   }
 
   /**
-   * Waits until no scheduled job is running or about to start. {@link #jobs()} then has the
-   * outcomes of all runs. A run that has outlasted its grace period is waited for too, but only
+   * Waits until no scheduled job is running or about to start. {@link #jobs()} then has the outcome
+   * of each job's latest run. A run that has outlasted its grace period is waited for too, but only
    * until the next {@link #grant()}.
    *
    * @param timeout the longest wait, in real time
