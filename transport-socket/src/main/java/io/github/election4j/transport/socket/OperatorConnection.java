@@ -17,13 +17,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Sends an operator's requests for any number of groups to one process, over one connection. Use
- * this class instead of {@link SocketTransport#ask(String, String, Request, Duration)} for many
- * requests, because each TLS handshake uses CPU time on the member.
+ * Sends an operator's requests for many groups to one process, over one connection. Use this class
+ * instead of {@link SocketTransport#ask(String, String, Request, Duration)} for many requests,
+ * because each TLS handshake uses CPU time on the member.
  *
  * <p>The connection is opened by the first request, and reopened by the next request if it has
- * ended. No request is sent twice. If the member runs a release that cannot share a connection,
- * each request uses a separate connection.
+ * ended or has been idle for 10 s. No request is sent twice. If the member runs a release that
+ * cannot share a connection, each request uses a separate connection.
  *
  * <p>Thread-safe. Up to 12 requests are in flight at a time, and further callers wait.
  *

@@ -36,10 +36,11 @@ import javax.net.ssl.SSLContext;
  *       identify several members.
  *   <li>every member of one group by the URI {@code election://GROUP/*}, so that one certificate
  *       serves all {@linkplain io.github.election4j.ElectionBuilder#replicas(String) replicas}. The
- *       holder can act as any member of this group, but not as an operator.
+ *       holder can act as any member of this group.
  *   <li>an operator by the URI {@code election://GROUP?role=operator}. A member with {@code
  *       allowAdmin(TLS)} accepts admin commands only from such a certificate; a member's
- *       certificate is not enough. Any certificate of the group is enough to ask for the status.
+ *       certificate is not enough. Any certificate of the group is enough to ask for the status,
+ *       and by default to send admin commands from the member's own machine.
  *   <li>by a DNS name, if {@link Builder#memberDnsName} or {@link Builder#operatorDnsName} sets a
  *       pattern for such names.
  * </ul>
@@ -54,21 +55,23 @@ import javax.net.ssl.SSLContext;
  * check the dates of trusted authorities, so an authority is trusted until you remove it. With
  * pins, only the dates of the pinned certificate count, and not those of its issuers.
  *
- * <p>A private key in PEM must be PKCS#8 without a passphrase. A PEM block is skipped if {@code #},
- * {@code ;} or {@code //} stands before its {@code BEGIN} line. A file is refused if other text
- * stands there, if a block is inside a comment of C or XML, or if only the later lines of a block
- * are commented out.
+ * <p>A private key in PEM must be PKCS#8 without a passphrase. A PEM block is skipped if its {@code
+ * BEGIN} line starts with {@code #}, {@code ;} or {@code //}. A file is refused if that line starts
+ * with other text, if a block is inside a C or XML comment that opens at the start of a line, or if
+ * only the later lines of a block are commented out.
  *
- * <p>A member checks the files for changes when a connection is made, at most once a second. New
- * connections use the changed files as soon as the member has read them. Existing connections keep
- * working, so neither a new certificate nor a new authority causes a failover. If the changed files
- * cannot be used, the member logs a warning and keeps using their previous contents.
+ * <p>A member checks the files for changes when a connection is made, unless it has done so within
+ * the last second. New connections use the changed files as soon as the member has read them.
+ * Existing connections keep working, so neither a new certificate nor a new authority causes a
+ * failover. If the changed files cannot be used, the member logs a warning and keeps using their
+ * previous contents. Pins and the password of a key store cannot change while the member runs.
  *
- * <p>Only TLS 1.3 is enabled unless {@link Builder#allowTls12} is called. Certificate revocation
- * lists are not checked.
+ * <p>Only TLS 1.3 is enabled unless {@link Builder#allowTls12} is called. By default, certificate
+ * revocation lists are not checked. With an {@link SSLContext}, the context's trust manager decides
+ * on revocation and on the dates of certificates.
  *
  * <p>Immutable; may be shared by transports. Members of several groups can share a port even if
- * each member has built its own instance from the same files.
+ * each member has built its own instance with the same paths and options.
  *
  * @since 0.1
  */
@@ -94,14 +97,17 @@ public final class SocketTls {
   }
 
   /**
-   * Checks that a member can use the certificate, as {@code election run --check} does. The
-   * certificate must identify the member, and must be valid for both client and server
-   * authentication. Neither the certificate nor an intermediate certificate in its chain may have
-   * expired. Blocks to read the files. An {@link SSLContext} is not checked.
+   * Checks the certificate of a member, as {@code election run --check} does. The certificate must
+   * identify the member, must allow both client and server authentication, and must not have
+   * expired. Unless pins are used, the intermediate certificates in its chain must not have expired
+   * either. Blocks to read the files.
+   *
+   * <p>Does not check whether the peers trust the certificate, or whether its validity has begun.
+   * An {@link SSLContext} is not checked.
    *
    * @param group the name of the cluster; not null
    * @param memberId the member; not null
-   * @throws IOException if the member cannot use the certificate; the message says what to do
+   * @throws IOException if the files cannot be used, or a check fails; the message says what to do
    * @since 0.1
    */
   public void requireUsableBy(String group, String memberId) throws IOException {
@@ -190,7 +196,8 @@ public final class SocketTls {
 
     /**
      * Trusts one certificate by its fingerprint, for clusters without a certificate authority. Call
-     * this method once for the certificate of each member and operator.
+     * this method once for the certificate of each member and operator. A renewed certificate has a
+     * new fingerprint, and so needs a new pin.
      *
      * @param sha256 the certificate's fingerprint: 64 hexadecimal digits, with or without colons;
      *     not null
@@ -203,8 +210,8 @@ public final class SocketTls {
     }
 
     /**
-     * Also accepts a DNS name in a certificate as the identity of a member. DNS names are not
-     * case-sensitive, so this works only for ids in lower case without a dot.
+     * Also accepts a DNS name in a certificate as the identity of a member. This works only for ids
+     * that consist of lower-case letters, digits, {@code _} and {@code -}.
      *
      * @param pattern the form of the name, with {@code {id}} and optionally {@code {group}}, for
      *     example {@code {id}.{group}.example.org}; not null. Without {@code {group}}, one name is

@@ -39,19 +39,19 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Carries the messages of an election over TCP; its name is {@code socket}. Addresses are {@code
- * HOST:PORT} or {@code [IPV6]:PORT}. A host name is resolved for each new connection, but the JDK
- * caches results for 30 s, so a member that restarts at a new address is unreachable for up to that
- * long. If members can change their addresses, set the security properties {@code
+ * HOST:PORT} or {@code [IPV6]:PORT}. A host name is resolved for each new connection, but by
+ * default the JDK caches results for 30 s, which delays connections to a member that restarts at a
+ * new address. If members can change their addresses, set the security properties {@code
  * networkaddress.cache.ttl} and {@code networkaddress.cache.negative.ttl} to 1 before the first
- * look-up, as the {@code election} command does.
+ * look-up, as the runtime image of the {@code election} command does.
  *
  * <p>A member keeps its connections open, so that it notices at once when a connected process ends.
  * One thread, {@code election-socket-ID}, serves all connections of a port. Work that may block or
  * take long runs on other threads, for example admin commands, name lookups and the slow parts of
  * TLS handshakes.
  *
- * <p>Without {@link Builder#tls} nothing is encrypted and no peer is authenticated, so use the
- * transport without TLS only in a network where only members and operators can connect. The
+ * <p>Without {@linkplain Builder#tls TLS} nothing is encrypted and no peer is authenticated, so use
+ * the transport without TLS only in a network where only members and operators can connect. The
  * transport itself takes no TLS setting from system properties or environment variables, because a
  * misspelt name would silently leave TLS off. To enable TLS through {@linkplain #withProperties
  * properties}, give both a certificate and the trusted authorities or pins; giving only one of the
@@ -60,7 +60,8 @@ import java.util.concurrent.TimeoutException;
  * <p>Each port limits the connections, requests and bytes that it holds on behalf of peers, and
  * reserves a share of these resources for members. Without TLS, the default limits keep the memory
  * of one port below half of any heap of 32 MB or more. When a limit is exceeded, a request is
- * refused or a connection is closed, which is logged and counted in {@link #statistics()}.
+ * refused or a connection is closed. Except for the closing of an idle connection, this is counted
+ * in {@link #statistics()}, and causes at most one warning a minute for each limit.
  *
  * <p>An instance may open any number of transports. It is immutable except for its counters; all
  * methods may be called from any thread.
@@ -129,7 +130,8 @@ public final class SocketTransport implements TransportProvider {
    * the result shares the {@linkplain #statistics() counters} of this instance.
    *
    * @param properties all properties of the member; receives the errors; not null
-   * @param groups the groups for which the certificate must identify the member; not null
+   * @param groups the groups for which the certificate must identify the member, which is checked
+   *     here if {@code properties} has an {@code id}; not null
    * @return this instance if none of the keys is given; never null
    */
   @Override
@@ -176,13 +178,16 @@ public final class SocketTransport implements TransportProvider {
   }
 
   /**
-   * Binds the member's address, as {@link TransportProvider#open} specifies. Incoming connections
-   * wait until {@link Transport#serve} is called.
+   * Opens the member's transport, as {@link TransportProvider#open} specifies. It listens on the
+   * member's address, or on the {@linkplain Builder#bind bind address} if one is set. Members of
+   * other groups in this process can share the port if they have the same options. Incoming
+   * connections wait until {@link Transport#serve} is called.
    *
    * @param context the member and its group; not null
    * @return a new transport; never null
-   * @throws IOException if the port is in use, or the address does not belong to this machine; the
-   *     message says what to do
+   * @throws IOException if the member cannot listen, for example because another process uses the
+   *     port or the address does not belong to this machine, or if the certificate in its TLS files
+   *     has expired or does not identify it
    */
   @Override
   public Transport open(TransportContext context) throws IOException {
@@ -191,8 +196,8 @@ public final class SocketTransport implements TransportProvider {
 
   /**
    * Returns the connection and request counts of all transports that this instance has opened. If
-   * several instances share a port, the instance that opened the port counts what that port
-   * rejects.
+   * several instances share a port, the instance that opened the port counts the incoming
+   * connections and requests that the port rejects.
    *
    * @return the counts; never null
    */
@@ -210,8 +215,8 @@ public final class SocketTransport implements TransportProvider {
    * @param request the request to send; not null
    * @param timeout how long to wait in total, connecting included; positive
    * @return the reply; never null
-   * @throws IOException if no reply came: the member cannot be reached, belongs to another group,
-   *     refuses the request, or does not reply in time
+   * @throws IOException if no reply came, for example because the member cannot be reached, belongs
+   *     to another group, refuses the request, or does not reply in time
    * @throws InterruptedException if the calling thread is interrupted; the request may have been
    *     sent
    */
@@ -254,8 +259,8 @@ public final class SocketTransport implements TransportProvider {
 
   /**
    * Finds the active leader of a group, for a program that is not a member. Asks all given members
-   * in parallel, and again every 100 ms, until a member reports that it is the active leader.
-   * Blocks.
+   * in parallel, and each again 100 ms after its reply or failure, until a member reports that it
+   * is the active leader. Blocks.
    *
    * <p>The leader is found only if it is among the given members. The result may be out of date
    * immediately, and without TLS it is not authenticated, so a member that receives a request must
@@ -303,6 +308,8 @@ public final class SocketTransport implements TransportProvider {
   /**
    * Finds the active leader of replicas. As {@link #findLeader(String, Collection, Duration)}, and
    * a DNS name or a list of pods is looked up again each second. The JVM's address cache applies.
+   * If a name or a pod has both IPv4 and IPv6 addresses, only the IPv4 addresses are asked. If such
+   * replicas use IPv6, pass a list of their addresses instead.
    *
    * @param group the name of the cluster; not null
    * @param replicas the same {@code NAME:PORT} or list that the replicas are configured with; not
@@ -323,7 +330,8 @@ public final class SocketTransport implements TransportProvider {
 
   /**
    * Finds the active leader of replicas over TLS. As {@link #findLeader(String, String, Duration)},
-   * but each replica must present a certificate of the group.
+   * but each replica's certificate must identify that replica, for example by {@code
+   * election://GROUP/*}.
    *
    * @param group the name of the cluster; not null
    * @param replicas the same {@code NAME:PORT} or list that the replicas are configured with; not
@@ -363,7 +371,8 @@ public final class SocketTransport implements TransportProvider {
    *
    * @param address the address to connect to; not null
    * @param timeout how long to wait; positive
-   * @throws TimeoutException if no connection was accepted in time; its cause is the last failure
+   * @throws TimeoutException if no connection was accepted in time; its cause says why an attempt
+   *     failed
    * @throws InterruptedException if the calling thread is interrupted while it waits
    * @throws IllegalArgumentException if the address is malformed
    */
@@ -376,9 +385,10 @@ public final class SocketTransport implements TransportProvider {
    * The connection and request counts of a {@link SocketTransport}.
    *
    * @param accepted incoming connections that completed the handshake
-   * @param turnedAway connections that were closed because their handshake was refused or too slow,
-   *     because a frame was malformed or oversized, or because a limit was exceeded. Closing an
-   *     idle connection does not count
+   * @param turnedAway incoming connections that were closed because their handshake was refused or
+   *     too slow, because a frame was malformed or oversized, or because a limit was exceeded. An
+   *     outgoing connection can count too, for example if its TLS handshake fails. Closing an idle
+   *     connection does not count
    * @param refusedRequests requests that were refused because too many were in progress, or too
    *     many bytes were queued
    * @since 0.1
@@ -425,8 +435,8 @@ public final class SocketTransport implements TransportProvider {
     /**
      * Sets the maximum number of incoming connections that have completed the handshake; default
      * 512. Operators, and callers that the transport does not recognize as members, may use a
-     * quarter of these connections in total, and an eighth from any one host. The rest is reserved
-     * for members.
+     * quarter of these connections in total, and an eighth from any one host. Members may use the
+     * other three quarters. Each of these shares is at least one connection.
      *
      * @param connections the limit, at least 1
      * @return this builder
@@ -473,7 +483,8 @@ public final class SocketTransport implements TransportProvider {
 
     /**
      * Sets the maximum number of requests in progress on one member's connection; default 256.
-     * Further requests are refused. The limit for an operator's connection is 16.
+     * Further requests are refused. The limit for an operator's connection is 16, and the port also
+     * limits the total of all connections.
      *
      * @param requests the limit, at least 1
      * @return this builder
@@ -486,7 +497,8 @@ public final class SocketTransport implements TransportProvider {
     /**
      * Sets the shortest and longest pause between attempts to connect to an unreachable peer;
      * defaults 20 ms and 500 ms. The pause doubles after each failed attempt, up to the longest
-     * pause, and a random jitter shortens it by up to a half.
+     * pause, and a random jitter shortens it by up to a half. The first attempts after the loss of
+     * a connection can follow each other faster.
      *
      * <p><b>Keep both pauses at half a second or less.</b> A member that has lost its disk waits
      * only a few seconds for a call from its cluster, and may then form a second cluster, so that
@@ -494,8 +506,9 @@ public final class SocketTransport implements TransportProvider {
      *
      * <p>For up to the shortest pause after a failure, a call fails immediately; a later call makes
      * its own attempt. If several elections share a port and attempts to connect to an address fail
-     * immediately, one election retries the address on behalf of all. A member that is absent from
-     * a running process is retried after the longest pause, and announces itself when it starts.
+     * immediately, one election retries the address on behalf of all, and meanwhile the calls of
+     * the others can fail immediately. A member that is absent from a running process is retried
+     * after the longest pause, and announces itself when it starts.
      *
      * @param shortest the first pause, at least 1 ms; not null
      * @param longest the longest pause, not shorter than {@code shortest}; not null

@@ -8,8 +8,10 @@
  * io.github.election4j.transport.socket.SocketTls}.
  *
  * <p>The members of a process that have the same address and options, each in its own group, share
- * a port: one listening socket, one event loop, and the limits on connections and memory. Two ports
- * have one connection in each direction, on which every group has a stream.
+ * a port: one listening socket, one event loop, and the limits on connections and memory. The
+ * groups that call another port share one connection to it, on which each group has a stream. There
+ * are further connections to a peer whose release cannot share one, and while groups move to a
+ * connection with renewed certificates.
  *
  * <h2>Implementation</h2>
  *
@@ -45,7 +47,8 @@
  * <dl>
  *   <dt>{@code election-socket-ID}
  *   <dd>The event loop of a port. It accepts, connects, reads, runs timers, and hands requests and
- *       replies to the engine. Only this thread changes connections and peers.
+ *       replies to the engine. Only this thread opens and closes connections, and changes the state
+ *       of peers.
  *   <dt>{@code election-socket-ID-request}
  *   <dd>A virtual thread for each request whose handler may block: an operator's command, or any
  *       request if the handler is not an engine.
@@ -57,9 +60,9 @@
  *   <dd>Calls the logger, and ends when idle.
  * </dl>
  *
- * <p>A thread that sends a message normally writes it to the socket itself. A heartbeat therefore
- * wakes one thread on the follower, and the reply wakes one thread on the leader. The messages that
- * a thread sends to the same process in one {@link io.github.election4j.spi.Turn} are combined into
- * few writes, usually one.
+ * <p>A thread that sends a message normally writes it to the socket itself. A heartbeat that needs
+ * no disk write therefore wakes one thread on the follower, and the reply wakes one thread on the
+ * leader. The messages that a thread sends to the same process in one {@link
+ * io.github.election4j.spi.Turn} are combined into few writes, usually one.
  */
 package io.github.election4j.transport.socket;
