@@ -500,9 +500,9 @@ public final class SocketTransport implements TransportProvider {
      * pause, and a random jitter shortens it by up to a half. The first attempts after the loss of
      * a connection can follow each other faster.
      *
-     * <p><b>Keep both pauses at half a second or less.</b> A member that has lost its disk waits
-     * only a few seconds for a call from its cluster, and may then form a second cluster, so that
-     * two leaders are active.
+     * <p><b>Keep both pauses at half a second or less.</b> An initial member that has lost its disk
+     * waits only a limited time for a call from its cluster, and may then form a second cluster, so
+     * that two leaders are active.
      *
      * <p>For up to the shortest pause after a failure, a call fails immediately; a later call makes
      * its own attempt. If several elections share a port and attempts to connect to an address fail
