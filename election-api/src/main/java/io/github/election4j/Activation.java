@@ -33,11 +33,11 @@ public enum Activation {
    */
   WHEN_EXCLUSIVE,
   /**
-   * The new leader becomes active as soon as it is elected. Each term has at most one leader, and
-   * terms increase, within one cluster that does not use {@link ElectionBuilder#volatileVotes()}.
-   * However, an earlier leader that has not yet noticed that it was replaced may be active at the
-   * same time, for at most the length of a lease. Only the term, used as a fencing token, protects
-   * against the earlier leader's writes.
+   * The new leader becomes active without waiting for the previous leader's lease. Each term has at
+   * most one leader, and terms increase, within one cluster that does not use {@link
+   * ElectionBuilder#volatileVotes()}. However, an earlier leader that has not yet noticed that it
+   * was replaced may be active at the same time, for at most the length of a lease. Only the term,
+   * used as a fencing token, protects against the earlier leader's writes.
    */
   WHEN_ELECTED
 }

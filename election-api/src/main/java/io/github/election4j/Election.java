@@ -82,6 +82,10 @@ import java.util.function.Supplier;
  * change of members ends when the member stops. Close a failed member too, because it keeps its
  * address until then.
  *
+ * <p><b>Tests.</b> The comments of this interface describe a member that a builder has started.
+ * {@code ManualElection} in {@code election-transport-inmemory} also implements the interface, and
+ * its own comments describe how it differs.
+ *
  * <p><b>Default methods.</b> The engine in the current version of {@code election-core} supports
  * all methods. With an engine that does not override the default methods, {@link
  * #whileLeader(LeadershipTask, OnFailure)}, {@link #runIfLeader}, {@link #schedule}, {@link
@@ -190,8 +194,10 @@ public interface Election extends AutoCloseable {
    * }
    *
    * <ul>
-   *   <li>Different jobs do not wait for each other, and runs under the same name never overlap on
-   *       a member, even after the job was closed and registered again.
+   *   <li>Different jobs run on different threads, so a job that blocks does not delay the others.
+   *       For CPU-bound jobs, set {@link ElectionBuilder#platformThreads()}.
+   *   <li>Runs under the same name never overlap on a member, even after the job was closed and
+   *       registered again.
    *   <li>If a tick passes while no leader is active, or while the previous run is still in
    *       progress, the job runs late. Several missed ticks result in a single run. A new job does
    *       not run ticks from before this call, unless it uses {@link Schedule#atLeastOnceWithin}.
@@ -565,6 +571,10 @@ public interface Election extends AutoCloseable {
    * this member has stopped being active, and the caller is interrupted as in any other hand-over.
    * The return value is then this member, as the leader of the term that is ending.
    *
+   * <p>If a hand-over is already pending, this call starts no other, and shares its result. So if a
+   * pending {@link #transferTo} is refused, this member remains the leader, and a call that is
+   * still waiting throws {@link ElectionException}.
+   *
    * @param timeout the maximum time to wait
    * @return the next leader
    * @throws NotLeaderException if this member is not the elected leader; the exception identifies
@@ -758,6 +768,8 @@ public interface Election extends AutoCloseable {
   /**
    * Closes many members in parallel, as if by calling {@link #close()} on each. Blocks until all
    * members are closed, for at most the longest of the time limits that {@code close()} describes.
+   * Elections that do not implement {@link #beginClose}, such as a {@code ManualElection}, are
+   * closed one after another instead.
    *
    * @param elections the members to close; no element may be null
    */

@@ -411,9 +411,10 @@ public final class ElectionBuilder {
    *
    * @param longest the maximum lag, 0 to 1 hour. The default is 0 for a fixed list, for pods and
    *     for {@code localhost}, and 70 s for a supplier. For a DNS name, the default is 40 s plus
-   *     the JVM's address cache time ({@code networkaddress.cache.ttl}, counted as at least 30 s),
-   *     which usually totals 70 s. With a DNS name that is not a form of {@code localhost}, a value
-   *     below the JVM's cache time is raised to the cache time, with a warning
+   *     the JVM's address cache time ({@code networkaddress.cache.ttl}, counted as at least 30 s,
+   *     plus any {@code networkaddress.cache.stale.ttl}), which usually totals 70 s. With a DNS
+   *     name that is not a form of {@code localhost}, a value below the JVM's configured cache time
+   *     is raised to that time, with a warning
    * @return this builder
    */
   public ElectionBuilder replicaStaleness(Duration longest) {

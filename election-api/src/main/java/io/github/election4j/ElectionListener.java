@@ -11,11 +11,12 @@ import java.time.Instant;
  * its own thread, which is a virtual thread unless {@link ElectionBuilder#platformThreads()} is
  * set. The library holds no lock during the call. A listener may block without delaying the
  * election. Later events for that listener then wait, and so does {@link Election#close()}, up to
- * its time limit. A listener may call any method of {@link Election}, including {@code close()}. If
- * a listener throws, the exception is logged and delivery continues with the next event. A
- * listener's thread inherits the context class loader and the inheritable thread locals of the
- * thread that calls {@link Election#addListener}. For a listener that was added to the builder,
- * they come from the thread that starts the member.
+ * its time limit. A listener that falls far behind {@linkplain ElectionEvent.EventsLeftOut misses
+ * events}. A listener may call any method of {@link Election}, including {@code close()}. If a
+ * listener throws, the exception is logged and delivery continues with the next event. A listener's
+ * thread inherits the context class loader and the inheritable thread locals of the thread that
+ * calls {@link Election#addListener}. For a listener that was added to the builder, they come from
+ * the thread that starts the member.
  *
  * <p>Leadership may have changed again before an event is delivered. Do the leader's work in a task
  * rather than in a listener: see {@link Election#whileLeader}.

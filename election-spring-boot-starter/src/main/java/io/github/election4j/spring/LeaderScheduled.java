@@ -29,8 +29,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. With only an {@link
  * #initialDelay}, the method runs once in each leadership. String attributes may contain
- * placeholders and SpEL expressions, and {@code "-"} as the cron expression, rate or delay disables
- * the job.
+ * placeholders and SpEL expressions, and {@code "-"} as the cron expression, fixed rate or fixed
+ * delay disables the job.
  *
  * <p>The method takes no parameter, or a {@link ScheduledRun}. It is called through the bean's
  * proxy, so a transaction commits inside the run. A direct call is an ordinary call, on any

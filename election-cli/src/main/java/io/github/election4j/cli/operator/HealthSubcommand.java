@@ -38,8 +38,8 @@ public final class HealthSubcommand extends Subcommand {
         "health",
         "Check whether one member is live or ready, for a probe",
         "(--member ID=HOST:PORT [--id ID] | --replicas NAME:PORT [--replica-address HOST:PORT])"
-            + " [--ready] [--voter] [--ready-or-stalled] [--group G | --groups FILE] [--timeout"
-            + " 1s]",
+            + " [[--ready] [--voter] | --ready-or-stalled] [--group G | --groups FILE]"
+            + " [--timeout 1s]",
         () ->
             TransportArguments.addTo(
                     ClusterOptions.addReplicasTo(

@@ -100,9 +100,9 @@ import java.util.function.UnaryOperator;
  * <p>These are the main differences from a real member:
  *
  * <ul>
- *   <li>Listeners run on the thread that causes the event, before the call that causes the event
- *       returns. If a listener is already running, that listener's thread delivers the event
- *       afterwards.
+ *   <li>Listeners have no threads of their own. They run within the call that causes the event,
+ *       unless another thread is changing this election at the same time, or the change is deferred
+ *       until a job has ended.
  *   <li>There are no events for changes of the role or the members, and the counters of elections
  *       and messages are zero.
  *   <li>A call that ends a leadership waits for the tasks and jobs, for at most the task grace

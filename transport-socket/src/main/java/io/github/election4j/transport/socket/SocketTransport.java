@@ -114,7 +114,8 @@ public final class SocketTransport implements TransportProvider {
   }
 
   /**
-   * Resolves the addresses in parallel, waiting for at most one second.
+   * Resolves the addresses in parallel. The lookups get one second, but run on virtual threads, so
+   * CPU-bound virtual threads can delay the result.
    *
    * @param addresses the addresses of all members; not null
    * @return for each address the network addresses and port that it currently resolves to; an empty
