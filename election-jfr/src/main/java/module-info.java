@@ -17,8 +17,9 @@
  * jfr print --categories Election4j recording.jfr
  * </pre>
  *
- * <p>The field {@code took} is more exact than {@code duration}. Only {@code ForcedWrite} has a
- * threshold, of 20 ms, which {@code
+ * <p>The field {@code took} is more exact than {@code duration}, but for a {@code Leadership} it
+ * includes any step of the wall clock. Only {@code ForcedWrite} has a threshold, of 20 ms, which
+ * {@code
  * -XX:StartFlightRecording:+io.github.election4j.ForcedWrite#threshold=1ms,filename=recording.jfr}
  * changes. An event without a duration is never recorded if you give it a threshold above 0.
  *

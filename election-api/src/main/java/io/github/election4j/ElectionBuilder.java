@@ -627,10 +627,10 @@ public final class ElectionBuilder {
    * garbage collection pauses come close to making a lease expire, the leader lengthens the lease,
    * the election timeouts and the RPC timeout in proportion, and its followers do the same up to
    * their own limit. The timeouts return to their configured values between 30 s and five minutes
-   * after the last delay, depending on whether delays recur or cause a failover. A process with
-   * hundreds of elections may keep longer timeouts even without a delay. Longer timeouts make a
-   * failover slower, but never affect safety. {@link Election#timing()} returns the timeouts in
-   * effect.
+   * after the last delay, depending on whether delays recur or cause a failover. They return
+   * earlier if a member that has not seen the delay becomes the leader. A process with hundreds of
+   * elections may keep longer timeouts even without a delay. Longer timeouts make a failover
+   * slower, but never affect safety. {@link Election#timing()} returns the timeouts in effect.
    *
    * <p>By default, the lease duration and the minimum election timeout start at 1 s and can grow to
    * 2 s. If you set a preset or any individual {@linkplain #timing timing value}, all timeouts are

@@ -10,9 +10,10 @@ import java.util.Optional;
 
 /**
  * Thrown if an operation that only the leader can perform is called on a member that is not the
- * leader. A change of members also throws this exception if the leader is handing over, or loses
- * the leadership during the change. Call the operation on the member that {@link #leader()}
- * returns. If that is the same member, or no leader is known, wait for the next leader.
+ * leader. A change of members also throws this exception if the leader is already handing over, or
+ * if it loses the leadership and no successor continues the change. Call the operation on the
+ * member that {@link #leader()} returns. If that is the same member, or no leader is known, wait
+ * for the next leader.
  *
  * @since 0.1
  */

@@ -191,7 +191,8 @@ public final class Schedule {
    * <p>The job must tolerate a second run of a tick. Without a state directory, the records are
    * lost when all members restart at the same time, so the leader can repeat the latest tick after
    * such a restart even if its run had finished. For the same reason, a newly deployed job runs its
-   * latest tick, if that tick is no older than {@code time}.
+   * latest tick, if that tick is no older than {@code time}. A job whose schedule has changed can
+   * skip that tick: see {@code jobs.md} in the manual.
    *
    * <p>If the records show three runs of a tick whose end was not reported, the tick is abandoned
    * with a warning, because the job may be the cause. This happens if the leader crashes, pauses or

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
  * transport.
  *
  * <p><b>Close the {@code Election} before the server or connection that carries it.</b> A closing
- * member must still answer requests, or its stop has the effect of a crash.
+ * member must still send and answer requests, or its stop can have the effect of a crash.
  *
  * <p>A message may be lost, delayed, duplicated or reordered, but must not be changed. All methods
  * must be thread-safe. Check an implementation with {@code ByteTransportContract} from the test
