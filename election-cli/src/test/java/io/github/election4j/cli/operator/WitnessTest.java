@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
+import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings.AllowAdmin;
 import io.github.election4j.Member;
 import io.github.election4j.cli.console.CommandLine;
@@ -29,7 +30,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -275,7 +278,14 @@ class WitnessTest {
     }
 
     stop("w");
-    join("w", "new");
+    Queue<ElectionEvent> events = new ConcurrentLinkedQueue<>();
+    start(
+        "w",
+        "new",
+        builder ->
+            builder.joining(member("w").address()).listener((at, event) -> events.add(event)));
+    String replace = "members replace w %s --priority 0 --group orders ".formatted(entry("w"));
+    Await.until("it warns", () -> events.toString().contains(replace), events::toString);
     Await.until(
         "it has no vote",
         () -> assertNoCaution(ask("status --all")).output().contains("'w' has no vote"));

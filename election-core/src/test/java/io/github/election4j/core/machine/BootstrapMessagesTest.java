@@ -45,6 +45,23 @@ class BootstrapMessagesTest {
     assertSays(OTHER, running, "election members add ID=HOST:PORT");
   }
 
+  @Test
+  @DisplayName(
+      "An initial member that finds a cluster advises its group, and no replace that would"
+          + " overwrite a stored priority")
+  void waitsToJoin() {
+    AdvisedCommands orders = new AdvisedCommands("orders");
+    Member self = Member.of("w", "h:1");
+
+    String witness = BootstrapMessages.waitsToJoin(orders, self.withPriority(0), "x", "runs", true);
+    String preferred =
+        BootstrapMessages.waitsToJoin(orders, self.withPriority(5), "x", "runs", false);
+
+    assertTrue(witness.contains("replace w w=h:1 --priority 0 --group orders "), witness);
+    assertTrue(preferred.contains("replace w w=h:1 --group orders "), preferred);
+    assertTrue(preferred.contains("add w=h:1 --priority 5 --group orders "), preferred);
+  }
+
   private static void assertSays(Configuration ours, Configuration theirs, String text) {
     String said = BootstrapMessages.describe(new AdvisedCommands("default"), ours, theirs, "x");
     assertTrue(said.contains(text), said);

@@ -218,4 +218,14 @@ class LatencyWarningsTest {
             .orElseThrow()
             .contains("is still running"));
   }
+
+  @Test
+  @DisplayName("The advice of a longer lease names the section that says how to roll it out")
+  void longerLease() {
+    String advice =
+        warned(() -> lateness.onLeaseLostInPause(millis(2_500), Duration.ofMillis(125)))
+            .orElseThrow();
+
+    assertTrue(advice.contains("'Surviving a pause' in the manual's settings.md"), advice);
+  }
 }

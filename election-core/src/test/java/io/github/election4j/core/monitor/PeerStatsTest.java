@@ -244,4 +244,17 @@ class PeerStatsTest {
     assertTrue(detail.contains(" --priority 0 --group billing-nightly-invoice-export "), detail);
     assertTrue(detail.length() <= PeerReport.MAX_TROUBLE_BYTES, detail);
   }
+
+  @Test
+  @DisplayName(
+      "A witness that its peer does not know advises to add it with its priority and group")
+  void adviceToAdd() {
+    stats.onReply(reply(Verdict.NOT_A_MEMBER, DISK), 10, 20);
+    Member self = Member.of("w", "h:1").withPriority(0);
+
+    String detail =
+        PeerTroubles.of(new AdvisedCommands("orders"), self, MEMBER, stats).orElseThrow().detail();
+
+    assertTrue(detail.contains("members add w=h:1 --priority 0 --group orders "), detail);
+  }
 }

@@ -72,7 +72,8 @@ class ShutdownLogTest {
     assertCount(1, "This member was closed", lines);
     assertCount(1, HAND_OVER, lines);
     assertCount(1, OVERRUN, lines);
-    assertCount(1, "raise task-grace", lines);
+    assertCount(1, "raise task-grace (--grace)", lines);
+    assertCount(1, "raise closeTimeout (--grace)", lines);
     assertCount(1, LEFT_BEHIND, lines);
   }
 
