@@ -126,9 +126,8 @@ record ClusterReport(
     String message =
         "Separate clusters: the leaders %s are each confirmed by a majority of their own voters. The members were probably first started with different lists; see 'Two leaders work at once' in the manual's troubleshooting.md"
             .formatted(String.join(", ", leaders));
-    return leaders.size() > 1
-        ? new ClusterReport(commands, answers, podNames, Optional.of(message))
-        : this;
+    Optional<String> found = Optional.of(message).filter(any -> leaders.size() > 1);
+    return new ClusterReport(commands, answers, podNames, found);
   }
 
   private static ClusterReport surveyOnce(Client client, Query query) throws InterruptedException {

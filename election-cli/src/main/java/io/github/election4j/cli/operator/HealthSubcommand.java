@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 public final class HealthSubcommand extends Subcommand {
 
@@ -125,8 +126,9 @@ public final class HealthSubcommand extends Subcommand {
       return new Verdict(
           true, "%s: '%s' in each of %d groups".formatted(word, member.id(), groups.size()));
     }
-    Verdict first = requireNonNull(verdicts.get(failing.getFirst()));
-    return new Verdict(false, first.text() + "; " + GroupsReport.where(failing, groups.size()));
+    Stream<String> texts = failing.stream().map(it -> requireNonNull(verdicts.get(it)).text());
+    String text = texts.reduce(AdvisedCommands::merge).orElseThrow();
+    return new Verdict(false, text + "; " + GroupsReport.where(failing, groups.size()));
   }
 
   private static Verdict check(Member member, Client client, Query query, Requirement required)

@@ -136,7 +136,11 @@ class WitnessTest {
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     CommandLine commandLine =
         new CommandLine(
-            List.of(new MembersSubcommand(), new StatusSubcommand(), new RunSubcommand()),
+            List.of(
+                new MembersSubcommand(),
+                new StatusSubcommand(),
+                new HealthSubcommand(),
+                new RunSubcommand()),
             new Terminal(output, messages),
             Map.of());
     List<String> words = List.of(line.split(" "));
@@ -264,6 +268,21 @@ class WitnessTest {
     Await.until("all groups warn", () -> awaitCaution().contains("in 3 of 3 groups"));
     follow(awaitCaution());
     assertStillWitness();
+  }
+
+  @Test
+  @DisplayName("A probe's advice for a disk that is lost in many groups names --groups")
+  void probeOfManyGroups() {
+    groups = List.of("orders", "stock");
+    bootstrap();
+    stop("w");
+    join("w", "new");
+    String probe = "health --ready --member " + entry("w") + groupOptions();
+
+    Await.until(
+        "it advises",
+        () -> run(probe).toString().contains(" --priority 0 --groups FILE "),
+        () -> run(probe));
   }
 
   @Test
