@@ -52,7 +52,8 @@ class CopiedMemberTest {
       try (Election copy = cluster.start(copied, known, state)) {
         Await.until("the copy ends", () -> copy.status().role() == Role.FAILED);
         String reason = copy.status().failure().orElseThrow();
-        assertWording("cluster: the copy fails", withoutIds(reason));
+        String arguments = " %s %s=".formatted(copied, copied);
+        assertWording("cluster: the copy fails", withoutIds(reason).replace(arguments, " ID ID="));
       }
       assertEquals(before, cluster.view());
 
