@@ -17,7 +17,9 @@ import java.util.List;
  */
 public record AdvisedCommands(String group) {
 
-  /** The leader can change before the operator runs a command, so the operator names it. */
+  /**
+   * The leader can change before the operator runs a command, so the operator fills in the leader.
+   */
   private static final String LEADER = " --member LEADER=HOST:PORT";
 
   /** Returns the command that adds {@code member}, or gives an existing member that role. */

@@ -126,7 +126,7 @@ record ClusterReport(
     String message =
         "Separate clusters: the leaders %s are each confirmed by a majority of their own voters. The members were probably first started with different lists; see 'Two leaders work at once' in the manual's troubleshooting.md"
             .formatted(String.join(", ", leaders));
-    Optional<String> found = Optional.of(message).filter(any -> leaders.size() > 1);
+    Optional<String> found = leaders.size() > 1 ? Optional.of(message) : Optional.empty();
     return new ClusterReport(commands, answers, podNames, found);
   }
 

@@ -61,7 +61,8 @@ public final class BootstrapMessages {
   /** Returns the warning for a founder that has found an existing cluster and waits to be added. */
   static String waitsToJoin(
       AdvisedCommands commands, Member self, String peer, String evidence, boolean hasOtherDisk) {
-    // A replace keeps the stored priority, which a priority above 0 in the options must not undo.
+    // Without --priority, members replace keeps the stored priority, which may be newer than the
+    // priority in the options. So the advice includes --priority only for a witness.
     Member old = self.withPriority(Math.min(self.priority(), Member.DEFAULT_PRIORITY));
     String advice =
         "If no leader contacts it, run on the leader's machine '%s' if it has lost its disk, or '%s' if its address has changed. Otherwise it is a new member. %s"

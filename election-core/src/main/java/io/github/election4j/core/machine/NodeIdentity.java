@@ -13,7 +13,8 @@ import java.util.Optional;
  * stored identity. Its incarnation is {@code incarnationHint} or the stored incarnation plus one,
  * whichever is higher.
  *
- * @param group the group for the commands that warnings advise, which replicas never need
+ * @param group the group that appears in the {@code election members} commands of warnings. Those
+ *     commands do not apply to replicas, so a replica always has the value "default"
  * @param storage the name that warnings use for the location of the vote record, such as "state
  *     directory"
  * @param replica whether this member is a replica (design, section 8)

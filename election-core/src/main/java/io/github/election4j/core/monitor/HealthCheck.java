@@ -363,7 +363,10 @@ final class HealthCheck {
         + ownDisk(view);
   }
 
-  /** Returns a blank and a sentence if this member runs with another state directory, else "". */
+  /**
+   * Returns advice with a leading space if this member has the wrong state directory, or else an
+   * empty string.
+   */
   private String ownDisk(NodeView view) {
     Optional<ConfigurationMember> own = view.cluster().configuration().member(self.get().id());
     return own.filter(this::isOtherDisk)
