@@ -142,10 +142,7 @@ class SilenceWarningsTest {
     }
   }
 
-  @Test
-  @DisplayName("A replica does not advise members move, which replicas refuse")
-  void replicaHasMoved() {
-    health.setReplica(new QuietReplica());
+  private void leadWhilePeerCallsFromElsewhere() {
     lead();
     refuseFor(SLOW - 1);
     peers
@@ -153,6 +150,13 @@ class SilenceWarningsTest {
         .orElseThrow()
         .onRequest(new Sender("b", 1, 77), "elsewhere", Verdict.GRANTED, clock.nanoTime());
     refuseFor(2);
+  }
+
+  @Test
+  @DisplayName("A replica does not advise members move, which replicas refuse")
+  void replicaHasMoved() {
+    health.setReplica(new QuietReplica());
+    leadWhilePeerCallsFromElsewhere();
     assertTrue(warnings.getFirst().startsWith("No reply from b"), warnings::toString);
     assertFalse(warnings.getFirst().contains("members move"), warnings::toString);
   }
@@ -162,13 +166,7 @@ class SilenceWarningsTest {
       "If a peer does not reply but still sends requests, the warning advises changing the peer's"
           + " address")
   void peerHasMoved() {
-    lead();
-    refuseFor(SLOW - 1);
-    peers
-        .find("b")
-        .orElseThrow()
-        .onRequest(new Sender("b", 1, 77), "elsewhere", Verdict.GRANTED, clock.nanoTime());
-    refuseFor(2);
+    leadWhilePeerCallsFromElsewhere();
     assertTrue(
         warnings.getFirst().matches(".*still arrive, from elsewhere.*members move b=HOST:PORT.*"),
         warnings::toString);
