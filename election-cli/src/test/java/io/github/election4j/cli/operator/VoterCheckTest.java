@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.internal.report.MemberReport;
 import io.github.election4j.internal.report.StatusFlag;
 import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.spi.ByteTransport;
@@ -96,6 +97,27 @@ class VoterCheckTest {
     return word.contains("remote")
         ? answer
         : answer.with(new PeersReply(id, Optional.empty(), List.of(), counters));
+  }
+
+  @Test
+  @DisplayName("The advice for a witness on an old copy of its state keeps its priority and group")
+  void oldCopy() {
+    MemberAnswer[] answers = cluster("a b c:witness");
+    answers[0] = withRestartOfC(answers[0], 2);
+    answers[1] = withRestartOfC(answers[1], 2);
+    assertEquals("", missing(answers));
+
+    answers[1] = withRestartOfC(answers[1], 3);
+
+    assertWording(
+        "--all: old copy",
+        String.join(
+            "|", VoterCheck.missing(new ClusterReport("orders", List.of(answers)), List.of())));
+  }
+
+  private static MemberAnswer withRestartOfC(MemberAnswer answer, long number) {
+    Map<String, Long> counters = Map.of(MemberReport.restartKey("c"), number);
+    return answer.with(new PeersReply(answer.member().id(), Optional.empty(), List.of(), counters));
   }
 
   private static MemberAnswer[] replicas(String members) {

@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -354,6 +355,32 @@ class WitnessTest {
     follow(refusal);
 
     assertStillWitness();
+  }
+
+  @Test
+  @DisplayName(
+      "If the removal of a witness cannot be withdrawn, the advice restores it as a witness")
+  void notWithdrawn() {
+    bootstrap();
+    String advice =
+        "could not be withdrawn, and may still happen; to cancel or undo it, run: election members add %s --priority 0 --group orders %s"
+            .formatted(entry("w"), LEADER);
+
+    Await.until("it advises", () -> removeWitnessWhileAllStop().detail().endsWith(advice));
+  }
+
+  /** The members stop after the command has read the leader's status, and before its request. */
+  private Client.Answer removeWitnessWhileAllStop() {
+    MembersEdit remove =
+        new MembersEdit(MembersEdit.Verb.REMOVE, "w", List.of(), Optional.empty(), true);
+    List<Member> given = List.of(member("a"), member("b"));
+    Connections connections = new Connections(Optional.empty(), Optional.empty());
+    try (Client client =
+        new Client(given, Optional.empty(), "orders", true, connections, Duration.ofSeconds(1))) {
+      return new MembersChange(client, remove, Optional.empty(), status -> closeAll()).run();
+    } catch (InterruptedException interrupted) {
+      throw new AssertionError(interrupted);
+    }
   }
 
   @Test

@@ -4,10 +4,12 @@
  */
 package io.github.election4j.core.log;
 
+import io.github.election4j.internal.log.Loggers;
 import io.github.election4j.testkit.Await;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.logging.Logger;
 
 /**
  * The texts that one {@link MemberLog} writes. Give the member an id that no other test uses,
@@ -23,6 +25,15 @@ public final class LoggedLines {
           lines.add(line);
           return line;
         });
+  }
+
+  /** Returns the core's logger. Its level decides which lines are written, and so recorded. */
+  public static Logger coreLogger() {
+    // The tests run inside the core's module, which does not require java.logging.
+    LoggedLines.class
+        .getModule()
+        .addReads(ModuleLayer.boot().findModule("java.logging").orElseThrow());
+    return Logger.getLogger(Loggers.CORE);
   }
 
   /** Returns the different lines so far that contain {@code text}. */

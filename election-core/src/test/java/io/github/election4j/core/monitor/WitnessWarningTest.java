@@ -22,22 +22,30 @@ import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The warning of a witness that the configuration lets lead")
+@Isolated("changes the level of the core's logger")
 class WitnessWarningTest {
 
   private static final ElectionSettings SETTINGS = ElectionSettings.DEFAULTS.withGroup("orders");
   private static final String WARNING = "was started with priority 0";
+  private static final String RECOVERY = "The configuration no longer lets this member lead.";
   private static final long IDENTITY = 77;
 
   private final ManualPlatform clock = new ManualPlatform();
@@ -45,6 +53,20 @@ class WitnessWarningTest {
   private final PublishedView view = new PublishedView(following(1, true, IDENTITY), clock, margin);
   private final MemberLog log = MemberLog.beforeStart("orders", "witness-under-test");
   private final LoggedLines lines = new LoggedLines(log);
+  private final Logger logger = LoggedLines.coreLogger();
+
+  @BeforeEach
+  void enableInfo() {
+    logger.setLevel(Level.INFO);
+    logger.setFilter(line -> false);
+  }
+
+  @AfterEach
+  void restoreLog() {
+    MemberLog.flush(Await.TIMEOUT);
+    logger.setLevel(null);
+    logger.setFilter(null);
+  }
 
   private static NodeView following(int priority, boolean voter, long identity) {
     List<ConfigurationMember> members =
@@ -88,9 +110,12 @@ class WitnessWarningTest {
     }
     assertEquals(1, monitor.namedCounters().byName().get("caution-witness-may-lead"));
     assertEquals(Condition.WELL, monitor.health().condition());
+    assertEquals(List.of(), lines.with(RECOVERY));
 
     view.publish(following(0, true, IDENTITY));
+    monitor.onTick();
 
+    assertEquals(1, lines.with(RECOVERY).size(), lines::toString);
     assertEquals(0, monitor.namedCounters().byName().get("caution-witness-may-lead"));
   }
 

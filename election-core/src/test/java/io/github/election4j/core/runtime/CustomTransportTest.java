@@ -16,8 +16,8 @@ import io.github.election4j.ElectionException;
 import io.github.election4j.JobStatus;
 import io.github.election4j.Member;
 import io.github.election4j.Schedule;
+import io.github.election4j.core.log.LoggedLines;
 import io.github.election4j.core.log.MemberLog;
-import io.github.election4j.internal.log.Loggers;
 import io.github.election4j.internal.report.MemberReport;
 import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.spi.RequestHandler;
@@ -68,15 +68,8 @@ class CustomTransportTest {
   private static final Member SELF = Member.of("a", "here");
   private static final Schedule HOURLY = Schedule.every(Duration.ofHours(1));
 
-  static {
-    // The test runs inside the core's module, which does not require java.logging.
-    CustomTransportTest.class
-        .getModule()
-        .addReads(ModuleLayer.boot().findModule("java.logging").orElseThrow());
-  }
-
   private final Queue<String> lines = new ConcurrentLinkedQueue<>();
-  private final Logger logger = Logger.getLogger(Loggers.CORE);
+  private final Logger logger = LoggedLines.coreLogger();
   private final DirectBytes direct = new DirectBytes();
 
   /** Implements all of {@link Transport}, and so hides the envelopes of the wrapped transport. */
