@@ -27,9 +27,9 @@ import java.util.Set;
  * of them the same list.
  *
  * <p>The priorities in the list replace the recorded priorities, and {@link
- * ElectionBuilder#priority} has no effect afterwards. To keep a witness, list it with {@link
- * Member#withPriority withPriority(0)}. {@link #replaceMembersOfGroups} has further rules for
- * several groups.
+ * ElectionBuilder#priority} has no effect afterwards. However, if no member in the list has a
+ * priority above 1, a witness remains a witness, unless an era is given or no other member could
+ * lead.
  *
  * <p>Recovery raises the term to the next {@linkplain #LAST_ERA era}, so every fencing token of the
  * recovered cluster is higher than all tokens of the lost cluster. If the surviving member has
@@ -108,8 +108,7 @@ public final class ElectionRecovery {
    * Replaces the members of several groups that share a state directory. All groups get the same
    * members. If several groups are recovered and no member has a priority above 1, the members are
    * {@linkplain Member#rankedFor ranked} for each group, so that the leaders remain spread across
-   * the members. Existing witnesses then remain witnesses, unless an era is given or no other
-   * member could lead. Blocks for disk I/O.
+   * the members. Blocks for disk I/O.
    *
    * @param stateDirectory the state directory of members that are not running; not null
    * @param groups the groups that have lost their majority; empty for all groups in the directory;

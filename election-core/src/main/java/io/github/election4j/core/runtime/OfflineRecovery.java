@@ -73,13 +73,15 @@ final class OfflineRecovery {
                       .formatted(plan.directory()));
             }
             List<String> groups = choice.apply(List.copyOf(records.keySet()));
-            boolean ranked =
-                groups.size() > 1 && plan.members().stream().allMatch(each -> each.priority() <= 1);
             Map<String, VoteRecord> changed = new HashMap<>();
             for (String group : groups) {
               VoteRecord old = requireNonNull(records.get(group));
-              VoteRecord record =
-                  recovered(plan, ranked ? ranked(plan, group, old) : plan.members(), old);
+              List<Member> members = plan.members();
+              if (!SiblingGroups.hasPreference(members)) {
+                members = withWitnesses(plan, old);
+                members = groups.size() > 1 ? Member.rankedFor(group, members) : members;
+              }
+              VoteRecord record = recovered(plan, members, old);
               changed.put(group, record);
               recovered.add(
                   new Recovered(
@@ -97,17 +99,16 @@ final class OfflineRecovery {
   }
 
   /**
-   * The new members, ranked for a group. The witnesses of a trusted record stay witnesses, or they
-   * would be preferred in some groups, unless that leaves no member that can lead.
+   * The new members, with priority 0 for the witnesses of a trusted record, unless that leaves no
+   * member that can lead. A witness could otherwise become the leader without running the program.
    */
-  private static List<Member> ranked(RecoveryPlan plan, String group, VoteRecord old) {
+  private static List<Member> withWitnesses(RecoveryPlan plan, VoteRecord old) {
     List<Member> withWitnesses =
         plan.members().stream()
             .map(member -> wasWitness(member, old) ? member.withPriority(0) : member)
             .toList();
     boolean canLead = withWitnesses.stream().anyMatch(each -> each.voter() && each.priority() > 0);
-    return Member.rankedFor(
-        group, canLead && plan.era().isEmpty() ? withWitnesses : plan.members());
+    return canLead && plan.era().isEmpty() ? withWitnesses : plan.members();
   }
 
   private static boolean wasWitness(Member member, VoteRecord old) {

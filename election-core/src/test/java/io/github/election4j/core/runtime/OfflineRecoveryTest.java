@@ -274,6 +274,21 @@ class OfflineRecoveryTest {
     assertEquals(Set.of(a), membersOf("g1"), "a witness that survives alone must lead");
   }
 
+  @Test
+  @DisplayName("Offline recovery of one group keeps a witness, unless the caller sets priorities")
+  void witnessOfOneGroup() throws IOException {
+    Member a = Member.of("a", "h:1");
+    Member b = Member.of("b", "h:2");
+    Member d = Member.of("d", "h:4");
+    spoil(3, Configurations.bootstrap(List.of(a, b.withPriority(0))), 0);
+
+    ElectionRecovery.replaceMembers(directory, List.of(a, b, d), Duration.ZERO);
+    assertEquals(Set.of(a, b.withPriority(0), d), membersOf("g"));
+
+    ElectionRecovery.replaceMembers(directory, List.of(a.withPriority(2), b), Duration.ZERO);
+    assertEquals(Set.of(a.withPriority(2), b), membersOf("g"));
+  }
+
   private List<Recovered> recoverAll(List<Member> members) {
     return ElectionRecovery.replaceMembersOfGroups(
         directory, Set.of(), members, Duration.ZERO, OptionalInt.empty());
