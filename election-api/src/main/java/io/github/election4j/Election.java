@@ -572,9 +572,8 @@ public interface Election extends AutoCloseable {
    * this member has stopped being active, and the caller is interrupted as in any other hand-over.
    * The return value is then this member, as the leader of the term that is ending.
    *
-   * <p>If a hand-over is already pending, this call starts no other, and shares its result. So if a
-   * pending {@link #transferTo} is refused, this member remains the leader, and a call that is
-   * still waiting throws {@link ElectionException}.
+   * <p>If a hand-over is already pending, this call starts no other, and shares its result. If the
+   * successor of a pending {@link #transferTo} cannot take over, this member resigns.
    *
    * @param timeout the maximum time to wait
    * @return the next leader
@@ -671,9 +670,9 @@ public interface Election extends AutoCloseable {
    *     to stay
    * @param timeout the maximum time to wait
    * @return the members in effect, ordered by id
-   * @throws NotLeaderException if this member is not the leader or is already handing over, or if
-   *     it loses the leadership during the change and no successor continues the change; the
-   *     exception identifies the leader, if one is known
+   * @throws NotLeaderException if this member is not the leader, is already handing over, or loses
+   *     the leadership during the change. <b>The outcome is then unknown,</b> because the next
+   *     leader may still finish the change. The exception identifies the leader, if one is known
    * @throws ElectionException if the list violates a membership rule, which the message states, or
    *     if this member is a replica; nothing was changed
    * @throws InterruptedException if interrupted before or while waiting; if the change had begun,
@@ -706,8 +705,9 @@ public interface Election extends AutoCloseable {
    * Keeps the membership in sync with the list that a supplier returns, for example from service
    * discovery. Call this method on every member; only the leader calls the supplier. When two
    * consecutive results are equal, the leader changes the membership as {@link #updateMembers}
-   * does. If the supplier throws or returns an invalid list, the leader logs a warning, changes
-   * nothing and calls the supplier again. This method does not block.
+   * does, and abandons any unfinished change to other members. If the supplier throws or returns an
+   * invalid list, the leader logs a warning, changes nothing and calls the supplier again. This
+   * method does not block.
    *
    * <p>The supplied priorities replace the priorities in effect, so <b>return a witness with {@link
    * Member#withPriority withPriority(0)}</b>. Otherwise the witness can become the leader, whatever

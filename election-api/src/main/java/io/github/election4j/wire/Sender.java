@@ -12,9 +12,10 @@ package io.github.election4j.wire;
  *
  * @param id the sender's member id
  * @param incarnation a number that distinguishes the starts of the sender. A persistent member
- *     counts its starts, and begins again at 1 if it has lost its disk. A replica starts with its
- *     wall-clock time, and a member with {@code volatileVotes()} starts with a random number. A
- *     receiver refuses a request if it knows a higher incarnation with the same id and identity
+ *     raises it by a random step at each restart, and begins again at 1 if it has lost its disk. A
+ *     replica starts with its wall-clock time, and a member with {@code volatileVotes()} starts
+ *     with a random number. A receiver refuses a request if it knows a higher incarnation with the
+ *     same id and identity
  * @param identity the random number that identifies the sender's state directory, its custom vote
  *     store or, for a replica, its state in memory. The value is {@link
  *     ConfigurationMember#VOLATILE_IDENTITY} with {@code volatileVotes()}, and 0 in a reply that

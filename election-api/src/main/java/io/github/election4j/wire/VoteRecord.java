@@ -16,8 +16,8 @@ import java.util.Optional;
  *     member has granted to another member and that may still be valid; a later record may have a
  *     lower value. A restarted member has forgotten which leases it granted, so it assumes that a
  *     lease of this duration is still valid
- * @param incarnation the start counter. A member that starts with this record uses a higher {@link
- *     Sender#incarnation()}
+ * @param incarnation the incarnation of the process that saved this record. A member that starts
+ *     with this record uses a higher {@link Sender#incarnation()}
  * @param identity the random number that identifies this state directory; a wiped disk gets a new
  *     identity
  * @since 0.1

@@ -77,7 +77,8 @@ import java.util.function.Supplier;
  *       HeartbeatRepeater} and {@link ReplyRepeater}, which the transport writes without a step;
  *   <li>the delays that {@link Stretcher} measures, which affect only the length of promises;
  *   <li>whether a task is still running, and how late the timer is. These two values affect only
- *       how long a close waits, and whether a stalled election is woken.
+ *       how long a close waits, and whether a stalled election is woken;
+ *   <li>whether a membership change is unfinished, which only makes a caller repeat a request.
  * </ul>
  *
  * <h2>Order</h2>
@@ -131,6 +132,7 @@ public final class GroupDriver {
   private final CompletableFuture<Void> inactive = new CompletableFuture<>();
 
   private volatile Steering steering = Steering.NONE;
+  private volatile boolean unfinishedChange;
 
   /**
    * Why this member must fail: a step has thrown an exception, or the timer has stalled while the
@@ -314,6 +316,11 @@ public final class GroupDriver {
     return machine.isReplica();
   }
 
+  /** Returns {@link ElectionMachine#hasUnfinishedChange} as of the latest step. */
+  public boolean hasUnfinishedChange() {
+    return unfinishedChange;
+  }
+
   /** The tasks and jobs of this member. */
   public LeaderWork work() {
     return work;
@@ -355,7 +362,7 @@ public final class GroupDriver {
         () -> {
           try {
             Input input = command.get();
-            commands.add(outcomeType, outcome);
+            commands.add(input, outcomeType, outcome);
             process(input);
           } catch (RuntimeException refused) {
             outcome.completeExceptionally(refused);
@@ -596,9 +603,10 @@ public final class GroupDriver {
       }
     }
     heartbeats.markRunning(now);
+    unfinishedChange = machine.hasUnfinishedChange();
     // Complete commands only after all effects, so that a caller who receives an outcome also sees
     // the matching view.
-    commands.completeBy(effects);
+    commands.onStep(input, effects);
     context.listener().onStepEnded();
     steering.afterStep(input);
   }

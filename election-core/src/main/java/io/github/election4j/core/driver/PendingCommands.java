@@ -5,8 +5,11 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.core.machine.Effect;
+import io.github.election4j.core.machine.Input;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -14,6 +17,9 @@ import java.util.concurrent.CompletableFuture;
  * state machine to emit their outcome as an effect.
  */
 final class PendingCommands {
+
+  /** The commands whose input the state machine has not processed yet. */
+  private final Map<Input, Command<?>> submitted = new IdentityHashMap<>(1);
 
   private final List<Command<?>> commands = new ArrayList<>();
 
@@ -25,14 +31,18 @@ final class PendingCommands {
   }
 
   /**
-   * Registers a command. The next outcome of {@code outcomeType} completes all commands that are
-   * waiting for that type.
+   * Registers a command, which the first outcome of {@code outcomeType} from the step of {@code
+   * input} on completes. The driver may take other steps before that step, and their outcomes
+   * belong to earlier commands.
    */
-  <T extends Effect> void add(Class<T> outcomeType, CompletableFuture<T> outcome) {
-    commands.add(new Command<>(outcomeType, outcome));
+  <T extends Effect> void add(Input input, Class<T> outcomeType, CompletableFuture<T> outcome) {
+    submitted.put(input, new Command<>(outcomeType, outcome));
   }
 
-  void completeBy(List<Effect> effects) {
+  void onStep(Input input, List<Effect> effects) {
+    if (!submitted.isEmpty() && submitted.containsKey(input)) {
+      commands.add(submitted.remove(input));
+    }
     for (Effect effect : effects) {
       if (effect instanceof Effect.HandOverEnded
           || (effect instanceof Effect.MembersProgress progress

@@ -65,6 +65,9 @@ final class BootstrapRules {
    */
   private OptionalLong waitEndNanos = OptionalLong.empty();
 
+  /** The end of the latest pause that has extended the contact wait. */
+  private OptionalLong pauseEndNanos = OptionalLong.empty();
+
   private boolean reachable = true;
 
   BootstrapRules(
@@ -127,11 +130,14 @@ final class BootstrapRules {
 
   /**
    * Extends the contact wait by a pause of this process. Safety: a paused process cannot read the
-   * requests of an existing cluster, so the pause must not count as waiting time.
+   * requests of an existing cluster, so the pause must not count as waiting time. Every input that
+   * precedes the late timer reports the same pause, which must extend the wait only once.
    */
-  void onPaused(long pauseNanos) {
+  void onPaused(long sinceNanos, long nowNanos) {
     if (waitEndNanos.isPresent()) {
+      long pauseNanos = nowNanos - NanoTime.later(sinceNanos, pauseEndNanos.orElse(sinceNanos));
       waitEndNanos = OptionalLong.of(waitEndNanos.getAsLong() + pauseNanos);
+      pauseEndNanos = OptionalLong.of(nowNanos);
     }
   }
 

@@ -16,6 +16,7 @@ import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import io.github.election4j.wire.PeerRequest.Release;
 import io.github.election4j.wire.PeerRequest.TimeoutNow;
 import io.github.election4j.wire.PeerRequest.VoteRequest;
+import io.github.election4j.wire.Verdict;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,9 @@ final class Campaign {
   private final LeaderDuties duties;
   private final Warnings warnings;
   private final BootstrapRules bootstrap;
+
+  /** The latest term whose leader has checked this node's incarnation. */
+  private long checkedTerm;
 
   Campaign(
       RaftState state,
@@ -123,6 +127,26 @@ final class Campaign {
   void pollForLeader(long nowNanos) {
     PreVoteRequest poll = newPoll();
     broadcast(Round.begin(poll.header().round(), nowNanos, 0), poll, 0);
+  }
+
+  /**
+   * Polls the leader of a node that keeps its votes in memory, until that leader has replied. Such
+   * a node starts with a random incarnation, and a leader that remembers a higher incarnation
+   * ignores all its replies. Only the reply to a request tells the node to raise its incarnation,
+   * and a follower sends no other request.
+   */
+  void pollLeaderIfVolatile(String leader) {
+    if (state.sender().identity() == ConfigurationMember.VOLATILE_IDENTITY
+        && checkedTerm != state.term()) {
+      state.emit(new Effect.Call(leader, newPoll(), 0));
+    }
+  }
+
+  /** Ends those polls, unless the leader has refused a poll before checking its incarnation. */
+  void onPollReply(String peer, Verdict verdict) {
+    if (state.isLeader(peer) && verdict != Verdict.UNAVAILABLE && verdict != Verdict.NOT_A_MEMBER) {
+      checkedTerm = state.term();
+    }
   }
 
   PreVoteRequest newPoll() {

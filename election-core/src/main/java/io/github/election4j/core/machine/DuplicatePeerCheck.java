@@ -29,11 +29,14 @@ final class DuplicatePeerCheck {
 
   private final RaftState state;
 
+  /** The latest overlap of each peer id. */
+  private Map<String, Overlap> overlaps = Map.of();
+
   /**
-   * For each peer id, the time of the earlier incarnation's last message, as known when the later
-   * incarnation's last request arrived.
+   * A request of {@code laterIncarnation} has arrived shortly after the earlier incarnation's
+   * message of {@code heardAtNanos}.
    */
-  private Map<String, Long> heardAtNanos = Map.of();
+  private record Overlap(long laterIncarnation, long heardAtNanos) {}
 
   DuplicatePeerCheck(RaftState state) {
     this.state = state;
@@ -51,20 +54,23 @@ final class DuplicatePeerCheck {
     if (known == Incarnations.UNKNOWN || sender.incarnation() <= known) {
       return Verdict.GRANTED;
     }
-    Optional<Long> heard = heardAt(sender.id(), nowNanos);
-    Optional<Long> before = Optional.ofNullable(heardAtNanos.get(sender.id()));
-    recordHeardAt(sender.id(), heard);
-    if (heard.isEmpty()) {
+    Optional<Overlap> overlap =
+        heardAt(sender.id(), nowNanos).map(at -> new Overlap(sender.incarnation(), at));
+    Optional<Overlap> before =
+        Optional.ofNullable(overlaps.get(sender.id()))
+            .filter(earlier -> earlier.laterIncarnation() == sender.incarnation());
+    recordOverlap(sender.id(), overlap);
+    if (overlap.isEmpty()) {
       return Verdict.GRANTED;
     }
-    return before.isEmpty() || before.equals(heard) ? Verdict.UNAVAILABLE : Verdict.ANOTHER_ALIVE;
+    return before.isEmpty() || before.equals(overlap) ? Verdict.UNAVAILABLE : Verdict.ANOTHER_ALIVE;
   }
 
-  private void recordHeardAt(String peer, Optional<Long> heard) {
-    Map<String, Long> all = new HashMap<>(heardAtNanos);
+  private void recordOverlap(String peer, Optional<Overlap> overlap) {
+    Map<String, Overlap> all = new HashMap<>(overlaps);
     all.remove(peer);
-    heard.ifPresent(at -> all.put(peer, at));
-    heardAtNanos = Collections.unmodifiableMap(all);
+    overlap.ifPresent(latest -> all.put(peer, latest));
+    overlaps = Collections.unmodifiableMap(all);
   }
 
   /**

@@ -369,7 +369,7 @@ public final class ElectionMachine {
   private void detectLateTimer(long nowNanos) {
     long limit = state.settings.timing().heartbeatNanos();
     if (armedNanos.isPresent() && nowNanos - armedNanos.getAsLong() > limit) {
-      bootstrap.onPaused(nowNanos - armedNanos.getAsLong());
+      bootstrap.onPaused(armedNanos.getAsLong(), nowNanos);
       armedNanos = OptionalLong.empty();
       boolean trusts =
           state.leader().isPresent()
@@ -446,6 +446,11 @@ public final class ElectionMachine {
   public boolean followsLeader() {
     return (state.role() instanceof Follower || state.role() instanceof Observer)
         && state.leader().filter(LeaderContact::heard).isPresent();
+  }
+
+  /** Whether this node leads, and has not reached the members that it was last asked for. */
+  public boolean hasUnfinishedChange() {
+    return state.role() instanceof Leader leading && leading.change().wanted().isPresent();
   }
 
   public long term() {

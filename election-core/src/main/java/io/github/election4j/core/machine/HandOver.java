@@ -58,12 +58,20 @@ final class HandOver {
     this.stepDown = stepDown;
   }
 
+  /**
+   * Begins a transfer to {@code wanted}, or a resignation if {@code wanted} is empty. A request
+   * during a hand-over shares the outcome of that hand-over. So a transfer that a resignation has
+   * joined is never refused: the leader resigns instead.
+   */
   void onResignRequested(Optional<String> wanted, long nowNanos) {
     if (!(state.role() instanceof Leader leading)) {
       reportOutcome(HandOverOutcome.NOT_LEADER, state.notLeaderMessage());
       return;
     }
     if (leading.handOver().isInProgress()) {
+      if (wanted.isEmpty()) {
+        state.updateRoleState(leading.with(leading.handOver().resigningIfRefused()));
+      }
       return;
     }
     if (!duties.isActiveOrCaretaker(leading, nowNanos)) {
@@ -80,7 +88,7 @@ final class HandOver {
             ? state.timing().handOverNanos()
             : state.timing().heartbeatNanos();
     state.updateRoleState(
-        leading.with(HandOverProgress.requested(wanted, nowNanos + timeoutNanos)));
+        leading.with(leading.handOver().catchingUp(wanted, nowNanos + timeoutNanos)));
     tryToBegin(nowNanos);
   }
 
@@ -132,9 +140,13 @@ final class HandOver {
     boolean active = leading.tenure().isActive(nowNanos);
     if (wanted.isPresent()) {
       state.updateRoleState(leading.with(HandOverProgress.NONE));
-      reportOutcome(
-          HandOverOutcome.NO_SUCCESSOR,
-          refusalReason(wanted.get(), active, leading.tenure().stage()));
+      if (leading.handOver().resignsIfRefused()) {
+        onResignRequested(Optional.empty(), nowNanos);
+      } else {
+        reportOutcome(
+            HandOverOutcome.NO_SUCCESSOR,
+            refusalReason(wanted.get(), active, leading.tenure().stage()));
+      }
     } else if (active) {
       // The tasks get their grace period even if no member can take over.
       endTasks(leading, "it resigned, and no other voter can take over yet", nowNanos);
@@ -202,6 +214,7 @@ final class HandOver {
    */
   void resignIfIneligible(long nowNanos) {
     if (state.role() instanceof Leader leading
+        && !leading.handOver().isInProgress()
         && !state.isIneligibleReplica()
         && (!state.isEligible() || leading.tenure().stage() == Tenure.Stage.GIVEN_UP)) {
       onResignRequested(Optional.empty(), nowNanos);

@@ -12,9 +12,16 @@ import java.util.TreeSet;
  * The progress of a hand-over (design, section 4 rule 8, Hand-over). The leader first waits for a
  * successor to be ready, and then for its own tasks to end. It then sends the release to one
  * successor after another, until a successor campaigns. Immutable.
+ *
+ * @param wanted the successor of a transfer, or empty for a resignation
+ * @param resignsIfRefused whether a resignation was requested while a transfer was pending
  */
 record HandOverProgress(
-    Phase phase, Optional<String> wanted, Set<String> tried, long deadlineNanos) {
+    Phase phase,
+    Optional<String> wanted,
+    boolean resignsIfRefused,
+    Set<String> tried,
+    long deadlineNanos) {
 
   enum Phase {
     /** There is no hand-over. */
@@ -32,20 +39,27 @@ record HandOverProgress(
   }
 
   static final HandOverProgress NONE =
-      new HandOverProgress(Phase.NOT_REQUESTED, Optional.empty(), Set.of(), 0);
+      new HandOverProgress(Phase.NOT_REQUESTED, Optional.empty(), false, Set.of(), 0);
 
-  static HandOverProgress requested(Optional<String> wanted, long deadlineNanos) {
-    return new HandOverProgress(Phase.SUCCESSOR_CATCHING_UP, wanted, Set.of(), deadlineNanos);
+  HandOverProgress catchingUp(Optional<String> successor, long untilNanos) {
+    return new HandOverProgress(
+        Phase.SUCCESSOR_CATCHING_UP, successor, resignsIfRefused, tried, untilNanos);
+  }
+
+  HandOverProgress resigningIfRefused() {
+    return new HandOverProgress(phase, wanted, true, tried, deadlineNanos);
   }
 
   HandOverProgress endingTasks(long newDeadlineNanos) {
-    return new HandOverProgress(Phase.TASKS_ENDING, wanted, tried, newDeadlineNanos);
+    return new HandOverProgress(
+        Phase.TASKS_ENDING, wanted, resignsIfRefused, tried, newDeadlineNanos);
   }
 
   HandOverProgress trying(String successor) {
     Set<String> all = new TreeSet<>(tried);
     all.add(successor);
-    return new HandOverProgress(Phase.RELEASED, wanted, Set.copyOf(all), deadlineNanos);
+    return new HandOverProgress(
+        Phase.RELEASED, wanted, resignsIfRefused, Set.copyOf(all), deadlineNanos);
   }
 
   /**
@@ -55,7 +69,7 @@ record HandOverProgress(
   HandOverProgress refusedBy(String successor) {
     Set<String> rest = new TreeSet<>(tried);
     rest.remove(successor);
-    return new HandOverProgress(phase, wanted, Set.copyOf(rest), deadlineNanos);
+    return new HandOverProgress(phase, wanted, resignsIfRefused, Set.copyOf(rest), deadlineNanos);
   }
 
   /** Returns the successor that was sent the release, or empty unless exactly one was tried. */

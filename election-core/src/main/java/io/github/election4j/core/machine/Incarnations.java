@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The latest known incarnation of each peer. An incarnation counts the starts of one state
+ * The latest known incarnation of each peer. An incarnation orders the starts of one state
  * directory, so two incarnations are comparable only if they have the same identity (design,
  * section 5 rule 13, Lost state directory). Immutable.
  *

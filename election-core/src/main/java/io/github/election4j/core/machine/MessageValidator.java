@@ -43,8 +43,8 @@ import java.util.Optional;
 final class MessageValidator {
 
   /**
-   * The largest plausible increase in a peer's incarnation. A process that restarts once a second
-   * needs twelve days for this many restarts.
+   * The largest plausible increase in a peer's incarnation beyond {@link
+   * NodeIdentity#MAX_CLOCK_INCARNATION}. A member needs over 100 million restarts to get there.
    */
   private static final long MAX_MISSED_INCARNATIONS = 1L << 20;
 

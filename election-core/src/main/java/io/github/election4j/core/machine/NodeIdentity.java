@@ -9,10 +9,10 @@ import io.github.election4j.wire.VoteRecord;
 import java.util.Optional;
 
 /**
- * Describes the local member at its start. The node uses {@code identityHint} only if it has no
- * stored identity. Its incarnation is {@code incarnationHint} or the stored incarnation plus one,
- * whichever is higher.
+ * Describes the local member at its start. A node without a vote record starts with {@code
+ * incarnationHint} and {@code identityHint}. A node with a record keeps the stored identity.
  *
+ * @param identityHint a random number, which also chooses the step of {@link #incarnationAfter}
  * @param group the group that appears in the {@code election members} commands of warnings. Those
  *     commands do not apply to replicas, so a replica always has the value "default"
  * @param storage the name that warnings use for the location of the vote record, such as "state
@@ -36,13 +36,38 @@ public record NodeIdentity(
    */
   static final long MAX_CLOCK_INCARNATION = 1L << 42;
 
+  /**
+   * A restart raises the incarnation by at least this step, and by less than twice this step. So
+   * any two restarts exceed any single restart, and a copy that has missed two starts stays older.
+   */
+  private static final long MIN_STEP = 1L << 14;
+
   public NodeIdentity(Member self, long incarnationHint, long identityHint) {
     this(self, "default", incarnationHint, identityHint, "state directory", false, false);
   }
 
-  /** Returns the incarnation with which the node starts, given the stored vote record. */
+  /**
+   * Returns the incarnation with which the node starts, given the stored vote record. Safety: the
+   * step is random, because peers cannot tell two copies of a state directory apart if both start
+   * with the same incarnation (design, section 5 rule 14, Two processes with one id).
+   */
   public long incarnationAfter(Optional<VoteRecord> loaded) {
-    return Math.max(incarnationHint, loaded.map(VoteRecord::incarnation).orElse(0L) + 1);
+    long step = MIN_STEP + Math.floorMod(identityHint, MIN_STEP);
+    return loaded.map(record -> record.incarnation() + step).orElse(incarnationHint);
+  }
+
+  /**
+   * Returns the record to start from if the save after {@code record} may be lost. Peers may know
+   * the incarnation in that save, and would refuse the member if its next start drew a smaller
+   * step.
+   */
+  public static VoteRecord afterLostSave(VoteRecord record) {
+    return new VoteRecord(
+        record.ballot(),
+        record.configuration(),
+        record.longestPromiseNanos(),
+        record.incarnation() + MIN_STEP,
+        record.identity());
   }
 
   public NodeIdentity withNames(String ofGroup, String ofStorage) {

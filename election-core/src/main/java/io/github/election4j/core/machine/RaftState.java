@@ -74,7 +74,7 @@ final class RaftState {
   private Promises promises = Promises.NONE;
   private Optional<LeaderContact> leader = Optional.empty();
   private Optional<Release> release = Optional.empty();
-  private Optional<List<ConfigurationMember>> inherited = Optional.empty();
+  private Optional<InheritedChange> inherited = Optional.empty();
   private Incarnations incarnations = Incarnations.NONE;
   private CampaignHolds holds = CampaignHolds.NONE;
   private BootstrapState bootstrap;
@@ -87,7 +87,7 @@ final class RaftState {
    */
   private boolean caretakerWanted;
 
-  /** The peers whose latest heartbeat reply said that they are not eligible. */
+  /** The peers whose latest heartbeat reply in this leadership said that they are not eligible. */
   private Set<String> ineligiblePeers = Set.of();
 
   private long lastRound;
@@ -97,6 +97,9 @@ final class RaftState {
   private Optional<String> failure = Optional.empty();
   private Optional<Leader> announcedLeader = Optional.empty();
   private Optional<NodeView> published = Optional.empty();
+
+  /** The target members of an unfinished change, and the only term in which they apply. */
+  private record InheritedChange(long term, List<ConfigurationMember> wanted) {}
 
   RaftState(
       NodeIdentity identity,
@@ -388,18 +391,29 @@ final class RaftState {
 
   /**
    * Returns the promise length to request in a new candidacy, reduced so that no voter is known to
-   * refuse it. A stretched length is stored in the same write as the candidate's own vote, because
-   * the winner must make the same promise to itself ({@link #promiseToSelf}).
+   * refuse it. The length is stored in the same write as the candidate's own vote.
    */
   long promiseForVotes() {
     long promise = neededPromiseNanos();
     for (ConfigurationMember member : configuration().members()) {
       promise = member.voter() ? promiseLimit(member.id(), promise) : promise;
     }
-    if (promise > settings.promiseNanos()) {
+    storeOwnPromise(configuration(), promise);
+    return promise;
+  }
+
+  /**
+   * Makes the next write cover the promise that a leader of {@code members} owes itself, which is
+   * {@code promiseNanos} or at least the configured length. Safety: the leader is part of every
+   * quorum that supports its lease. Without a stored promise, it could restart with shorter
+   * timeouts and help to elect a successor, while a supervised program still relies on the old
+   * lease. A sole voter stores nothing, because the promise would only delay its own restart.
+   */
+  void storeOwnPromise(Configuration members, long promiseNanos) {
+    if (members.voterCount() > 1) {
+      long promise = Math.max(promiseNanos, settings.promiseNanos());
       durable.raiseLongestPromise(promise, settings.storedNanos(promise));
     }
-    return promise;
   }
 
   /**
@@ -411,11 +425,9 @@ final class RaftState {
   }
 
   /**
-   * Records the leader's promise to itself, if the promise is stretched. The leader is part of
-   * every quorum that supports its lease, so it must store the stretched length as the other voters
-   * do. Otherwise the leader could restart and help to elect a member with short timeouts, while a
-   * supervised program still relies on the old lease. The configured length need not be stored,
-   * because a restarted node refuses candidates without a release for at least that long.
+   * Records the leader's promise to itself if the promise is stretched, so that the vote record
+   * covers the stretched length until the promise expires. {@link #storeOwnPromise} has already
+   * stored the configured length, and the stored length never drops below that.
    */
   void promiseToSelf(long nowNanos) {
     long promise = Math.max(neededPromiseNanos(), promiseInForceNanos);
@@ -499,6 +511,7 @@ final class RaftState {
 
   private void endTenure(RoleState.Leader leading, Cause cause, String reason) {
     leader = Optional.empty();
+    ineligiblePeers = Set.of();
     durable.dropStagedUnlessInFlight();
     publishLoss(leading, cause, reason);
     boolean released = leading.handOver().phase() == HandOverProgress.Phase.RELEASED;
@@ -608,20 +621,24 @@ final class RaftState {
   }
 
   /**
-   * Remembers the target members of a membership change that the previous leader left unfinished at
-   * its hand-over. This node continues the change if it wins the election.
+   * Remembers the target members of a change that the leader of the current term has left
+   * unfinished at its hand-over. This node continues the change only if it wins the very next term.
+   * Before any later term, the members may have been changed again, and the old target would undo
+   * that change (design, section 5 rule 2, Change).
    */
   void inherit(Optional<List<ConfigurationMember>> unfinished) {
-    inherited = unfinished;
+    inherited = unfinished.map(wanted -> new InheritedChange(term() + 1, wanted));
   }
 
   ReconfigurationState inheritedChange() {
-    return inherited.map(ReconfigurationState.NONE::withWanted).orElse(ReconfigurationState.NONE);
+    return inherited
+        .filter(change -> change.term() == term())
+        .map(change -> ReconfigurationState.NONE.withWanted(change.wanted()))
+        .orElse(ReconfigurationState.NONE);
   }
 
   void forgetRelease() {
     release = Optional.empty();
-    inherited = Optional.empty();
   }
 
   void setHolds(CampaignHolds newHolds) {

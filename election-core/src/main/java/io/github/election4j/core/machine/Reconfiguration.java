@@ -279,10 +279,14 @@ final class Reconfiguration {
 
   /**
    * Begins to write the next configuration. Until the write completes, the leader keeps using the
-   * current configuration, and neither sends nor publishes the new configuration.
+   * current configuration, and neither sends nor publishes the new configuration. A sole voter that
+   * adds a second voter stores its promise in the same write.
    */
   private void write(Configuration next) {
     long version = state.configuration().id().version() + 1;
+    if (state.isSoleVoter()) {
+      state.storeOwnPromise(next, state.promiseInForceNanos());
+    }
     state.durable.stage(next.withId(new ConfigurationId(state.term(), version)));
   }
 

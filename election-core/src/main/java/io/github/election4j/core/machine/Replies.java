@@ -77,11 +77,11 @@ final class Replies {
       onPromiseRefused(input, nowNanos);
       return;
     }
-    if (!senders.accepts(reply)) {
+    boolean accepted = senders.accepts(reply);
+    if (!accepted || reply.header().verdict() == Verdict.NOT_A_MEMBER) {
       resendConfigurationIfWiped(input.request(), reply.header(), nowNanos);
-      return;
     }
-    if (isFromReplacedDirectory(reply.header())) {
+    if (!accepted || isFromReplacedDirectory(reply.header())) {
       return;
     }
     if (reply.header().verdict() != Verdict.UNAVAILABLE) {
@@ -100,6 +100,7 @@ final class Replies {
     }
     senders.installNewer(reply, nowNanos);
     if (reply instanceof PreVoteReply) {
+      campaign.onPollReply(input.peer(), reply.header().verdict());
       campaign.deferToTerm(reply.header().term(), nowNanos);
     }
     terms.onReply(reply, nowNanos);
@@ -139,14 +140,18 @@ final class Replies {
    * Sends the configuration to a peer whose disk was wiped, immediately and then with each
    * heartbeat. The configuration tells the peer that it has no vote and must not bootstrap. Nothing
    * is sent if the peer has already replied to a newer round, because {@code reply} is then a late
-   * reply from an earlier process or disk.
+   * reply from an earlier process or disk. A restarted peer with volatile votes keeps its identity,
+   * so only its verdict shows that it has lost the configuration.
    */
   private void resendConfigurationIfWiped(PeerRequest request, ReplyHeader reply, long nowNanos) {
     Sender peer = reply.sender();
     boolean wiped =
         state
             .member(peer.id())
-            .map(member -> !senders.hasRecordedIdentity(member, peer))
+            .map(
+                member ->
+                    !senders.hasRecordedIdentity(member, peer)
+                        || reply.verdict() == Verdict.NOT_A_MEMBER)
             .orElse(false);
     if (wiped
         && state.role() instanceof Leader leading

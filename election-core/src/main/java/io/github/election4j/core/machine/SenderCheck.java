@@ -358,16 +358,17 @@ final class SenderCheck {
 
   /**
    * Whether the sender has the identity that is recorded for {@code member}, or no identity is
-   * recorded yet. Warns if the sender has a different identity. Safety: a member with a new state
-   * directory has forgotten its votes and could vote twice.
+   * recorded yet. Warns once for each recorded identity that a sender lacks. Safety: a member with
+   * a new state directory has forgotten its votes and could vote twice.
    */
   boolean hasRecordedIdentity(ConfigurationMember member, Sender sender) {
     boolean known = !member.isIdentified() || member.identity() == sender.identity();
-    if (!known && sender.identity() != ConfigurationMember.UNKNOWN_IDENTITY) {
+    if (!known && sender.identity() != ConfigurationMember.UNKNOWN_IDENTITY && !state.replica) {
       Member stored = Configurations.member(member);
-      warnings.warnUnlessReplica(
+      warnings.warnOnceFor(
           sender.id(),
           "identity",
+          String.valueOf(member.identity()),
           "The vote of member '%1$s' does not count: its state directory is not the one on record. %2$s"
               .formatted(sender.id(), BootstrapMessages.otherDiskAdvice(state.commands, stored)));
     }

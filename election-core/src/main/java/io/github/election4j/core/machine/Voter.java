@@ -304,6 +304,7 @@ final class Voter {
     senders.installNewer(request, nowNanos);
     boolean installed = !state.configuration().id().equals(before);
     acceptLeader(request, nowNanos);
+    campaign.pollLeaderIfVolatile(request.header().sender().id());
     return new HeartbeatReply(
         senders.header(request, Verdict.GRANTED, nowNanos),
         installed ? state.configuration().id() : state.durableConfigurationId());

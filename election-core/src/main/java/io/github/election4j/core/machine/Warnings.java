@@ -52,7 +52,7 @@ final class Warnings {
     warnOnceFor(peer, subject, "", message);
   }
 
-  /** Warns once for each {@code instance} of a subject, such as each restart number. */
+  /** Warns once for each {@code instance} of a subject, such as each identity of a member. */
   void warnOnceFor(String peer, String subject, String instance, String message) {
     String topic = peer + '/' + subject;
     if (emitted.size() < MAX_REMEMBERED && emitted.add(topic + instance)) {

@@ -89,7 +89,10 @@ final class PeerStats {
       // A peer that grants a request agrees with this member, so our earlier refusal is outdated.
       verdictGiven = Verdict.GRANTED;
     }
-    onSender(reply.header().sender());
+    if (verdictReceived != Verdict.UNAVAILABLE) {
+      // An unavailable peer may not have saved its incarnation, and may restart with a lower one.
+      onSender(reply.header().sender());
+    }
     failure = Optional.empty();
     replied = true;
   }

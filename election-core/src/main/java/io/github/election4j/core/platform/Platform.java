@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.platform;
 
+import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
 /** Everything that the core needs of the operating system, except for files and the network. */
@@ -38,6 +39,16 @@ public interface Platform extends Clock {
    */
   default Thread newInheritingThread(boolean virtual, String name, Runnable body) {
     return virtual ? newVirtualThread(name, body) : newPlatformThread(name, body);
+  }
+
+  /** Blocks the calling thread as {@link LockSupport#parkNanos} does, by this platform's clock. */
+  default void park(long nanos) {
+    LockSupport.parkNanos(this, nanos);
+  }
+
+  /** Ends the present or the next {@link #park} of {@code thread}. */
+  default void unpark(Thread thread) {
+    LockSupport.unpark(thread);
   }
 
   /** A generator for the election timeouts of one machine. */

@@ -12,14 +12,13 @@ import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
-import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.core.platform.Platform;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -29,13 +28,13 @@ final class BlockingDriver {
   private final Supplier<String> self;
   private final GroupDriver driver;
   private final PublishedView view;
-  private final Clock clock;
+  private final Platform platform;
 
-  BlockingDriver(Supplier<String> self, GroupDriver driver, PublishedView view, Clock clock) {
+  BlockingDriver(Supplier<String> self, GroupDriver driver, PublishedView view, Platform platform) {
     this.self = self;
     this.driver = driver;
     this.view = view;
-    this.clock = clock;
+    this.platform = platform;
   }
 
   /** See {@link GroupDriver#start}. Not interruptible. */
@@ -53,19 +52,18 @@ final class BlockingDriver {
    *
    * @throws IllegalStateException if the member ends first
    */
+  @SuppressWarnings("FutureReturnValueIgnored") // The wake-up cannot fail.
   <T extends Effect> T ask(Class<T> outcomeType, Supplier<Input> command, Deadline deadline)
       throws InterruptedException, TimeoutException {
     CompletableFuture<T> outcome = driver.ask(outcomeType, command);
-    try {
-      CompletableFuture.anyOf(outcome, driver.ended())
-          .get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
-    } catch (ExecutionException refused) {
-      throw refused.getCause() instanceof RuntimeException reason
-          ? reason
-          : new IllegalStateException(refused);
-    }
+    CompletableFuture<?> over = CompletableFuture.anyOf(outcome, driver.ended());
+    over.whenComplete((result, failure) -> view.notifyWatchers());
+    awaitView(any -> over.isDone(), deadline).orElseThrow(TimeoutException::new);
     if (!outcome.isDone()) {
       throw endedException();
+    }
+    if (outcome.isCompletedExceptionally()) {
+      throw (RuntimeException) outcome.exceptionNow();
     }
     return outcome.join();
   }
@@ -74,7 +72,7 @@ final class BlockingDriver {
   Optional<NodeView> awaitView(Predicate<NodeView> wanted, Deadline deadline)
       throws InterruptedException {
     Thread waiter = Thread.currentThread();
-    Registration watch = view.watch(() -> LockSupport.unpark(waiter));
+    Registration watch = view.watch(() -> platform.unpark(waiter));
     try {
       while (true) {
         if (Thread.interrupted()) {
@@ -87,7 +85,7 @@ final class BlockingDriver {
         if (deadline.hasPassed()) {
           return Optional.empty();
         }
-        LockSupport.parkNanos(this, deadline.remainingNanos());
+        platform.park(deadline.remainingNanos());
       }
     } finally {
       watch.close();
@@ -103,12 +101,12 @@ final class BlockingDriver {
    */
   void awaitInactive(String failure) {
     if (!view.current().isEnded()
-        && !awaitUninterruptibly(driver.ended(), Deadline.after(clock, driver.leaseLeft()))) {
+        && !awaitUninterruptibly(driver.ended(), Deadline.after(platform, driver.leaseLeft()))) {
       driver.abandonAsFailed(failure);
     }
     // Safety: leaseLeft is read again after the end, because a step that was queued ahead of the
     // failure may have renewed the lease.
-    awaitUninterruptibly(driver.inactive(), Deadline.after(clock, driver.leaseLeft()));
+    awaitUninterruptibly(driver.inactive(), Deadline.after(platform, driver.leaseLeft()));
   }
 
   /** Returns whether {@code done} has completed in time. An interrupt is kept for the caller. */

@@ -83,8 +83,8 @@ public final class CoreElectionEngine implements ElectionEngine {
       NonBlockingVoteStore store =
           open(plan, "its vote store cannot be opened", () -> openStore(plan));
       opened.push(store::close);
-      Optional<VoteRecord> loaded = open(plan, "its vote record cannot be read", store::load);
-      NodeIdentity identity = identityOf(plan, options, loaded);
+      Optional<VoteRecord> loaded = open(plan, "its vote record cannot be read", () -> load(store));
+      NodeIdentity identity = identityOf(plan, options);
       String group = plan.settings().group();
       TransportContext context =
           new TransportContext(group, plan.self(), identity.incarnationAfter(loaded));
@@ -243,14 +243,16 @@ public final class CoreElectionEngine implements ElectionEngine {
     };
   }
 
-  private NodeIdentity identityOf(
-      ElectionPlan plan, StartOptions options, Optional<VoteRecord> loaded) {
+  private static Optional<VoteRecord> load(NonBlockingVoteStore store) throws IOException {
+    return store.mayLackSave() ? store.load().map(NodeIdentity::afterLostSave) : store.load();
+  }
+
+  private NodeIdentity identityOf(ElectionPlan plan, StartOptions options) {
     if (options.replicas().isPresent()) {
       return NodeIdentity.ofReplica(
           plan.self(), platform.wallTime().toEpochMilli(), platform.nextSecret());
     }
-    NodeIdentity stored = new NodeIdentity(plan.self(), 1, ConfigurationMember.UNKNOWN_IDENTITY);
-    return (loaded.isPresent() ? stored : newIdentity(plan))
+    return newIdentity(plan)
         .withNames(plan.settings().group(), describe(plan.seams().storage()))
         .withFirstTermFromClock(options.firstTermFromClock());
   }
@@ -279,7 +281,7 @@ public final class CoreElectionEngine implements ElectionEngine {
   }
 
   /**
-   * The identity of a member without a record. A volatile member has none after each start. Its
+   * The identity that a member takes if it has no record. A volatile member never has a record. Its
    * incarnation is random and not a time, because the clock may have been set back; if it is lower
    * than the previous one, peers refuse it, and the machine takes a higher one.
    *

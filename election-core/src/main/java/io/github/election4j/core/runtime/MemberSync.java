@@ -92,7 +92,10 @@ final class MemberSync implements Discovery.Purpose {
         siblings.filter(groups -> groups.shouldRank(members)).isPresent()
             ? ranked(parts.settings().group(), members, inForce)
             : members;
-    if (inForce.size() == wanted.size() && inForce.containsAll(wanted)) {
+    // A leader keeps working towards the members that it was last asked for, or has inherited. So
+    // even a list that is in force must be proposed, or the leader would later move away from it.
+    boolean isInForce = inForce.size() == wanted.size() && inForce.containsAll(wanted);
+    if (isInForce && !parts.driver().hasUnfinishedChange()) {
       overdue = Optional.empty();
       return;
     }
@@ -150,7 +153,7 @@ final class MemberSync implements Discovery.Purpose {
       overdue = Optional.empty();
       parts
           .log()
-          .info("discovery changed the members", "Discovery changed the members to " + changed);
+          .info("discovery changed the members", "The discovered members are in force: " + changed);
     } catch (NotLeaderException | TimeoutException later) {
       onChangeFailed(later);
     } catch (ElectionException refused) {

@@ -20,7 +20,6 @@ import io.github.election4j.wire.ConfigurationMember;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -35,7 +34,10 @@ final class MembersCommand {
   private final PublishedView published;
   private final Function<String, Optional<String>> addressFault;
 
-  /** Allows one change at a time, so that each caller gets the outcome of its own. */
+  /**
+   * Allows one change at a time, so that each caller gets the outcome of its own. A caller waits
+   * for the lock in {@link BlockingDriver#awaitView}, and so must be notified of each unlock.
+   */
   private final ReentrantLock lock = new ReentrantLock();
 
   /** {@code addressFault} is the transport's check of an address. */
@@ -56,7 +58,7 @@ final class MembersCommand {
     requireNoReplica();
     long term = blocking.requireLeader().term();
     checkMembers(wanted);
-    if (!lock.tryLock(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
+    if (blocking.awaitView(any -> lock.tryLock(), deadline).isEmpty()) {
       throw new TimeoutException(
           "another membership change is in progress; try again when it has ended; " + inForce());
     }
@@ -87,6 +89,7 @@ final class MembersCommand {
       throw unfinished;
     } finally {
       lock.unlock();
+      published.notifyWatchers();
     }
   }
 

@@ -119,6 +119,11 @@ public final class FileVoteStore implements NonBlockingVoteStore {
   }
 
   @Override
+  public boolean mayLackSave() throws IOException {
+    return shared.mayLackSave();
+  }
+
+  @Override
   public CompletableFuture<Long> saveLater(VoteRecord record) {
     requireNonNull(record, "record");
     try {

@@ -24,6 +24,11 @@ public interface NonBlockingVoteStore extends VoteStore {
    */
   CompletableFuture<Long> saveLater(VoteRecord record);
 
+  /** Whether the newest save may be torn or damaged, so that {@link #load} returns an older one. */
+  default boolean mayLackSave() throws IOException {
+    return false;
+  }
+
   /** Where the member with this identity saves the records of its jobs. */
   default RecordFile recordFile(long identity, Scheduler scheduler) {
     return RecordFile.NONE;

@@ -30,8 +30,8 @@ import java.util.function.Consumer;
  * thread that waits for its disk. A directory has its own thread so that a disk that hangs stops no
  * votes in another one.
  *
- * <p>{@link #call}, {@link #load}, {@link #save} and {@link #deregister} may be called by any
- * thread. All other methods run on the directory's thread.
+ * <p>{@link #call}, {@link #load}, {@link #mayLackSave}, {@link #save} and {@link #deregister} may
+ * be called by any thread. All other methods run on the directory's thread.
  */
 final class SharedDirectory {
 
@@ -108,6 +108,10 @@ final class SharedDirectory {
 
   Optional<VoteRecord> load(String group) throws IOException {
     return thread.call(() -> open().record(group));
+  }
+
+  boolean mayLackSave() throws IOException {
+    return thread.call(() -> open().mayLackSave());
   }
 
   CompletableFuture<Long> save(String group, VoteRecord record) {

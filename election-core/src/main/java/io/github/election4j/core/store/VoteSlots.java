@@ -94,6 +94,9 @@ public final class VoteSlots implements Closeable {
   /** Whether the file was opened with more space than its records need, and has not shrunk. */
   private boolean oversized;
 
+  /** Whether the file was opened with a torn or damaged save, which may have been the newest. */
+  private boolean mayLackSave;
+
   /** The sequence number of the newest snapshot. */
   private long sequence;
 
@@ -116,7 +119,7 @@ public final class VoteSlots implements Closeable {
   VoteSlots(Path path, VoteFile file, Consumer<String> warnings) throws IOException {
     this.path = path;
     this.file = file;
-    this.warnings = warnings;
+    this.warnings = warnings.andThen(warning -> mayLackSave = true);
     List<ByteBuffer> slots = readSlots();
     List<Save> saves = readSaves(slots);
     Save newest = newest(saves, slots);
@@ -130,7 +133,7 @@ public final class VoteSlots implements Closeable {
     }
     requireNoChange(slot, end, sequence);
     if (hasDamagedTail(newest, slot)) {
-      warnings.accept(
+      this.warnings.accept(
           "The last change in '%s' cannot be read, so the votes before it are used. This is normal after a crash during a save. Otherwise check the disk: it may have lost a vote."
               .formatted(path));
     }
@@ -159,6 +162,10 @@ public final class VoteSlots implements Closeable {
 
   String memberId() {
     return memberId;
+  }
+
+  boolean mayLackSave() {
+    return mayLackSave;
   }
 
   /** The groups that the file names, with or without a record. There is at least one. */

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /** One member of a {@link VirtualCluster}: a disk, and the real driver of its latest process. */
@@ -84,19 +85,19 @@ public final class VirtualMember {
     random = cluster.setup().randoms().apply(self.id());
     latency = cluster.setup().latency();
     tasks = new VirtualTasks(cluster.timeline());
-    newProcess();
+    newProcess(UnaryOperator.identity());
   }
 
-  private void newProcess() {
+  private void newProcess(UnaryOperator<NodeIdentity> drawn) {
     VirtualCluster.Setup setup = cluster.setup();
     platform =
         new SimulatedPlatform(cluster.timeline(), cluster.newClock(), new SplittableRandom(disks));
     NodeIdentity identity =
         replica
             ? NodeIdentity.ofReplica(self, platform.wallTime().toEpochMilli(), secret())
-            : new NodeIdentity(self, 0, secret())
+            : new NodeIdentity(self, 1, secret())
                 .withFirstTermFromClock(setup.firstTermFromClock());
-    machine = new ElectionMachine(identity, setup.machine(), disk, founders, random);
+    machine = new ElectionMachine(drawn.apply(identity), setup.machine(), disk, founders, random);
     environment = Environment.start(platform);
     WiredDriver wired =
         WiredDriver.wire(
@@ -170,11 +171,20 @@ public final class VirtualMember {
 
   /** Starts a new process on the same disk. Messages of the old process stay in flight. */
   public void restart() {
+    restart(UnaryOperator.identity());
+  }
+
+  /** Likewise, with the random numbers that the process has drawn for its {@link NodeIdentity}. */
+  void restart(long incarnationHint, long identityHint) {
+    restart(usual -> new NodeIdentity(self, incarnationHint, identityHint));
+  }
+
+  private void restart(UnaryOperator<NodeIdentity> drawn) {
     platform.kill();
     if (replica) {
       wipe();
     }
-    newProcess();
+    newProcess(drawn);
     start(true);
   }
 

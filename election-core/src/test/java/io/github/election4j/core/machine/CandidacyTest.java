@@ -232,7 +232,7 @@ class CandidacyTest {
     List<Member> members = MachineDriver.membersOf("a", "b", "c");
     ElectionMachine machine =
         new ElectionMachine(
-            new NodeIdentity(members.getFirst(), 0, 1),
+            new NodeIdentity(members.getFirst(), 1, 1),
             MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1),
             Optional.empty(),
             MachineDriver.bootstrapped(members),

@@ -192,4 +192,18 @@ class DuplicateProcessTest {
       }
     }
   }
+
+  @Test
+  @DisplayName("A leader does not report the second quick restart of a peer as a second process")
+  void secondQuickRestart() {
+    MachineDriver a = MachineDriver.confirmed("a", "b", "c");
+
+    for (int restart = 0; restart < 2; restart++) {
+      a.restartPeer("b");
+      assertEquals(Verdict.UNAVAILABLE, a.askPreVote("b", a.term() + 1).header().verdict());
+      a.pass(MachineDriver.HEARTBEAT).untilConfirmed();
+    }
+
+    assertEquals(List.of(), a.events(ElectionEvent.Warning.class));
+  }
 }

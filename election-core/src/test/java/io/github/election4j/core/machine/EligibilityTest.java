@@ -117,4 +117,19 @@ class EligibilityTest {
     a.step(new Input.TasksEnded(a.term()));
     assertEquals(Role.FOLLOWER, a.pass(10 * MAX_ELECTION).role());
   }
+
+  @Test
+  @DisplayName("A leader does not refuse a successor that was ineligible in an earlier leadership")
+  void ineligibleInEarlierLeadership() {
+    MachineDriver a = MachineDriver.confirmed("a", "b", "c").pass(MachineDriver.HEARTBEAT);
+    a.decline("b");
+    a.heartbeat("c", a.term() + 1);
+    a.pass(2 * MachineDriver.MAX_ELECTION).elect("b", "c");
+
+    a.step(new Input.ResignRequested(Optional.of("b")));
+    a.acknowledge("b");
+
+    assertEquals(List.of(), a.effects(Effect.HandOverEnded.class));
+    assertEquals(1, a.effects(Effect.EndTasks.class).size());
+  }
 }

@@ -465,4 +465,36 @@ class HandOverTest {
     a.step(new Input.TasksEnded(a.term()));
     assertTrue(a.askVote("c", a.term() + 1).granted());
   }
+
+  @Test
+  @DisplayName("A leader resigns if the transfer that was pending at the request is refused")
+  void resignsAfterRefusedTransfer() {
+    MachineDriver a = MachineDriver.leading("a", "b", "c");
+    a.step(new Input.ResignRequested(Optional.of("b")));
+    a.step(new Input.ResignRequested(Optional.empty()));
+    a.acknowledge("c");
+    a.acknowledge("c");
+    assertTrue(a.isActive(), "the transfer still waits for b");
+
+    a.pass(MachineDriver.HEARTBEAT + 1);
+    assertEquals(List.of(), a.effects(Effect.HandOverEnded.class));
+    a.step(new Input.TasksEnded(a.term()));
+
+    assertEquals(List.of("c"), a.asked(PeerRequest.TimeoutNow.class));
+  }
+
+  @Test
+  @DisplayName(
+      "A leader keeps leading if a transfer is refused that only another transfer has joined")
+  void keepsLeadingAfterRefusedTransfers() {
+    MachineDriver a = MachineDriver.leading("a", "b", "c");
+    a.step(new Input.ResignRequested(Optional.of("b")));
+    a.step(new Input.ResignRequested(Optional.of("b")));
+    a.acknowledge("c");
+
+    a.pass(MachineDriver.HEARTBEAT + 1);
+
+    assertTrue(a.isActive());
+    assertEquals(1, a.effects(Effect.HandOverEnded.class).size());
+  }
 }

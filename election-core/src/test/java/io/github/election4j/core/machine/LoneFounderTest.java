@@ -168,4 +168,19 @@ class LoneFounderTest {
     a.pass(2 * MachineDriver.HEARTBEAT);
     assertTrue(a.isActive());
   }
+
+  @Test
+  @DisplayName(
+      "A pause extends the wait for an existing cluster once, however many inputs follow the pause")
+  void pauseCountsOnce() {
+    MachineDriver a = founder("a").pass(WAIT / 2).standStill(10_000);
+    for (int input = 0; input < 5; input++) {
+      a.step(new Input.ResignRequested(Optional.empty()));
+    }
+
+    a.pass(WAIT / 2 - 2 * MachineDriver.HEARTBEAT);
+    assertEquals(0, a.term());
+    a.pass(4 * MachineDriver.HEARTBEAT);
+    assertTrue(a.isActive());
+  }
 }

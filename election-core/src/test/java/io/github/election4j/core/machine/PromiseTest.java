@@ -7,6 +7,7 @@ package io.github.election4j.core.machine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.Member;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerReply;
@@ -15,7 +16,9 @@ import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.PeerRequest.VoteRequest;
 import io.github.election4j.wire.Verdict;
+import io.github.election4j.wire.VoteRecord;
 import io.github.election4j.wire.VoteRecord.Ballot;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -271,5 +274,35 @@ class PromiseTest {
     VoteReply next = a.askVote("c", 2);
     assertTrue(next.granted());
     assertEquals((LONG - 200) * MachineDriver.MILLISECOND, next.remainingPromiseNanos());
+  }
+
+  @Test
+  @DisplayName(
+      "A candidate stores the promise that it will owe itself in the write of its own vote")
+  void ownPromiseIsStoredWithVote() {
+    MachineDriver a = MachineDriver.campaigning("a", "b", "c");
+
+    VoteRecord written = a.only(Effect.Persist.class).record();
+
+    assertEquals(Optional.of("a"), written.ballot().vote());
+    assertEquals(MachineDriver.PROMISE * MachineDriver.MILLISECOND, written.longestPromiseNanos());
+  }
+
+  @Test
+  @DisplayName("A sole voter stores a promise only in the write that adds a second voter")
+  void ownPromiseIsStoredWithSecondVoter() {
+    List<Member> members = MachineDriver.membersOf("a", "b:observer");
+    MachineDriver a = MachineDriver.of(members).pass(MachineDriver.MAX_ELECTION).untilConfirmed();
+    assertTrue(a.isActive());
+
+    a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b")));
+
+    assertEquals(2, a.configuration().voterCount());
+    for (Effect.Persist write : a.effects(Effect.Persist.class)) {
+      boolean sole = write.record().configuration().voterCount() == 1;
+      assertEquals(
+          sole ? 0 : MachineDriver.PROMISE * MachineDriver.MILLISECOND,
+          write.record().longestPromiseNanos());
+    }
   }
 }

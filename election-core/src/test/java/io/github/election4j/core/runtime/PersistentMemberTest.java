@@ -5,20 +5,26 @@
 package io.github.election4j.core.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.Member;
+import io.github.election4j.core.store.FileVoteStore;
 import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordMessage;
 import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,15 +60,77 @@ class PersistentMemberTest {
         new RecordMessage(
             RecordMessage.Kind.READ, 0, 0, 0, new RecordMessage.Memory(0, 0), List.of(), 0);
     direct.caller = direct.caller.asMember();
-    for (long incarnation = 1; incarnation <= 2; incarnation++) {
+    for (int start = 1; start <= 2; start++) {
+      long incarnation;
       try (Election election = start();
           EnvelopeTransport peer =
               (EnvelopeTransport) direct.open(new TransportContext("default", PEER, 1))) {
         Envelope reply =
             peer.exchange(SELF, RecordCodec.encode("b", 11, read), Await.TIMEOUT).get();
-        assertEquals(incarnation, RecordCodec.decode(reply).incarnation(), election::toString);
+        assertEquals(0, election.status().term());
+        incarnation = RecordCodec.decode(reply).incarnation();
       }
+      assertEquals(stored().incarnation(), incarnation);
     }
+  }
+
+  private VoteRecord stored() throws IOException {
+    try (FileVoteStore store = FileVoteStore.open(folder.resolve("a"), "default", "a")) {
+      return store.load().orElseThrow();
+    }
+  }
+
+  private long startAndClose() throws IOException {
+    start().close();
+    return stored().incarnation();
+  }
+
+  @Test
+  @DisplayName("Starts from copies of one stopped directory do not all have the same incarnation")
+  void copiesDiffer() throws IOException {
+    startAndClose();
+    Path votes = folder.resolve("a/votes");
+    byte[] stopped = Files.readAllBytes(votes);
+    Set<Long> incarnations = new HashSet<>();
+
+    // Four equal steps have a probability of 2^-42.
+    for (int copy = 0; copy < 4; copy++) {
+      Files.write(votes, stopped);
+      incarnations.add(startAndClose());
+    }
+
+    assertTrue(incarnations.size() > 1, incarnations::toString);
+  }
+
+  @Test
+  @DisplayName(
+      "A member whose last start has a torn save starts above the incarnation in that save")
+  void tornFirstSave() throws IOException {
+    startAndClose();
+    Path votes = folder.resolve("a/votes");
+    for (int start = 0; start < 10; start++) {
+      byte[] before = Files.readAllBytes(votes);
+      long torn = startAndClose();
+      byte[] after = Files.readAllBytes(votes);
+      after[Arrays.mismatch(before, after)] ^= 1;
+      Files.write(votes, after);
+
+      assertTrue(startAndClose() > torn);
+    }
+  }
+
+  @Test
+  @DisplayName("The incarnation keeps rising through a start of a release that raises it by one")
+  void rollback() throws IOException {
+    startAndClose();
+    long upgraded = startAndClose();
+    VoteRecord old = stored();
+    try (FileVoteStore store = FileVoteStore.open(folder.resolve("a"), "default", "a")) {
+      store.save(
+          new VoteRecord(old.ballot(), old.configuration(), 0, upgraded + 1, old.identity()));
+    }
+
+    assertTrue(startAndClose() > upgraded + 1);
   }
 
   @Test

@@ -70,6 +70,20 @@ public enum Invariant {
   CONFIGURATION_IN_ITS_TERM("A leader holds a configuration of its own term"),
   NO_OLDER_CONFIGURATION("Nobody votes for a candidate whose configuration is older than its own"),
   MEMBERS_IN_TIME("When faults stop, the members that are asked for are in force soon"),
+  CHANGED_AS_ASKED("A leader changes the members only towards a list that it is still asked for"),
+  DONE_STAYS_DONE("A change that was reported as done is undone only for a later request"),
+  OUTCOME_IS_TRUE("Each request for members or for a hand-over gets one outcome, which is true"),
+  HANDS_OVER_AS_ASKED(
+      "A leader hands over only for a request or a stated reason, and only to the named successor"),
+  RESET_ONLY_FORGETS("After a reset a node knows no leader, and has the same term and members"),
+  WITNESS_NEVER_LEADS("Only a voter with a priority above 0 leads, or is asked to take over"),
+  EVENTS_TELL_THE_STATE("The latest events tell the role, the leader and the members of a node"),
+  CALL_ENDS_TRULY(
+      "Each call of updateMembers, resign and transferTo ends, with a result or an exception that"
+          + " is true"),
+  SUPPLIED_MEMBERS_STAY(
+      "When faults stop, the supplier's last list comes into force, and no member on it is"
+          + " removed"),
   INELIGIBLE_DOES_NOT_CAMPAIGN("A node that is not eligible is no candidate"),
   INELIGIBLE_HANDS_OVER(
       "A leader that is not eligible stays active only while it waits for a successor"),

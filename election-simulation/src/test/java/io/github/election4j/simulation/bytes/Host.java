@@ -15,7 +15,6 @@ import io.github.election4j.simulation.bytes.network.NameService;
 import io.github.election4j.simulation.bytes.network.Network;
 import io.github.election4j.simulation.bytes.network.TransportPlatform;
 import io.github.election4j.spi.StartOptions;
-import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -145,10 +144,7 @@ public final class Host {
     group
         .ballots()
         .onLoaded(self.id(), loaded.map(VoteRecord::ballot).orElse(VoteRecord.Ballot.NONE));
-    long identity =
-        loaded.isPresent()
-            ? ConfigurationMember.UNKNOWN_IDENTITY
-            : parts.core().nextSecret() | Long.MIN_VALUE;
+    long identity = NodeIdentity.identityOf(parts.core().nextSecret());
     ElectionMachine machine =
         new ElectionMachine(
             new NodeIdentity(self, 1, identity),

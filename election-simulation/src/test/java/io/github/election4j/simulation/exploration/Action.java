@@ -46,23 +46,23 @@ final class Action {
   /** Which process has ended, as the argument of an action. */
   static final class DeadProcess {
 
-    private static final int INCARNATION_BITS = 2;
+    private static final int START_BITS = 2;
 
     /** Later ones are not drawn; the first crashes of a search are the first processes. */
-    static final int MOST_INCARNATIONS = (1 << INCARNATION_BITS) - 1;
+    static final int MOST_STARTS = (1 << START_BITS) - 1;
 
     private DeadProcess() {}
 
-    static int argument(int node, int incarnation) {
-      return (node << INCARNATION_BITS) | incarnation;
+    static int argument(int node, int start) {
+      return (node << START_BITS) | start;
     }
 
     static int node(int argument) {
-      return argument >>> INCARNATION_BITS;
+      return argument >>> START_BITS;
     }
 
-    static int incarnation(int argument) {
-      return argument & MOST_INCARNATIONS;
+    static int start(int argument) {
+      return argument & MOST_STARTS;
     }
   }
 }

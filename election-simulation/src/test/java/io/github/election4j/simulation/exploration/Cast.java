@@ -10,7 +10,9 @@ import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.VoteRecord;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -89,7 +91,23 @@ record Cast(
   NodeIdentity identity(int node) {
     return replicas
         ? NodeIdentity.ofReplica(member(node), 0, identityOf(node))
-        : new NodeIdentity(member(node), 0, identityOf(node));
+        : new NodeIdentity(member(node), 1, identityOf(node));
+  }
+
+  /** The incarnation of a node's process. {@code start} counts the node's processes from 1. */
+  long incarnation(int node, long start) {
+    return 1 + (start - 1) * step(node);
+  }
+
+  /** The number of the process that has saved {@code durable}; 0 if there is no record. */
+  long startOf(int node, Optional<VoteRecord> durable) {
+    return durable.map(record -> 1 + (record.incarnation() - 1) / step(node)).orElse(0L);
+  }
+
+  /** All processes of a node have one secret, so each restart takes the same step. */
+  private long step(int node) {
+    VoteRecord empty = new VoteRecord(VoteRecord.Ballot.NONE, Configuration.NONE, 0, 0, 0);
+    return identity(node).incarnationAfter(Optional.of(empty));
   }
 
   /** The number of a replica's identity after its restart. */

@@ -49,6 +49,7 @@ final class Moments {
           "heldUntilNanos",
           "leaseEndNanos",
           "leaseUntilNanos",
+          "pauseEndNanos",
           "quietUntilNanos",
           "receivedAtNanos",
           "resendAtNanos",

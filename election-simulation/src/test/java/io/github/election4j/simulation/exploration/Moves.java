@@ -113,9 +113,9 @@ final class Moves {
 
   /** Of the dead alone, however long they have been: the node may run again, and lead. */
   private void expandProofs(int node, int dead) {
-    long last = Math.min(transitions.lastEnded(state.node(dead)), DeadProcess.MOST_INCARNATIONS);
-    for (int incarnation = 1; incarnation <= last; incarnation++) {
-      happens(Event.PROOF, node, DeadProcess.argument(dead, incarnation));
+    long last = Math.min(transitions.lastEnded(state.node(dead)), DeadProcess.MOST_STARTS);
+    for (int start = 1; start <= last; start++) {
+      happens(Event.PROOF, node, DeadProcess.argument(dead, start));
     }
   }
 

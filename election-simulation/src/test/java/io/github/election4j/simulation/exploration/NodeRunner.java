@@ -58,10 +58,9 @@ final class NodeRunner {
 
   Step start(NodeState down, Input started) {
     boolean first = down.durable().isEmpty();
-    long incarnation = down.durable().map(VoteRecord::incarnation).orElse(0L) + 1;
+    long start = plan.cast().startOf(down.node(), down.durable()) + 1;
     ElectionMachine machine = machine(down.node(), down.durable());
-    return step(
-        machine, down, new Life(first, incarnation, 0, Optional.empty(), Set.of()), started);
+    return step(machine, down, new Life(first, start, 0, Optional.empty(), Set.of()), started);
   }
 
   Step step(NodeState before, Input input) {
@@ -94,8 +93,7 @@ final class NodeRunner {
         tasksEnding = end.term();
       }
     }
-    Life next =
-        new Life(life.firstStart(), life.incarnation(), tasksEnding, writing, Set.copyOf(owed));
+    Life next = new Life(life.firstStart(), life.start(), tasksEnding, writing, Set.copyOf(owed));
     NodeState after = new NodeState(before.node(), durable, next, image(fields.read(machine)));
     return new Step(after, effects, machine.view());
   }
@@ -129,7 +127,7 @@ final class NodeRunner {
                     Ballot.NONE,
                     plan.cast().firstConfiguration(),
                     0,
-                    life.incarnation() - 1,
+                    plan.cast().incarnation(state.node(), life.start() - 1),
                     plan.cast().identity(state.node()).identityHint()));
     ElectionMachine machine = machine(state.node(), loaded);
     fields.write(machine, values(state));

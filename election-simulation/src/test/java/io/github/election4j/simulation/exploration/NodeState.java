@@ -19,7 +19,7 @@ final class NodeState {
 
   record Life(
       boolean firstStart,
-      long incarnation,
+      long start,
       long tasksEndingInTerm,
       Optional<VoteRecord> writing,
       Set<Long> owed) {

@@ -15,7 +15,6 @@ import io.github.election4j.simulation.exploration.Action.DeadProcess;
 import io.github.election4j.simulation.exploration.NodeStates.HeldConfiguration;
 import io.github.election4j.simulation.exploration.NodeStates.Interner;
 import io.github.election4j.wire.PeerRequest;
-import io.github.election4j.wire.VoteRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,9 +96,7 @@ final class Transitions {
   /** The last of a node's processes that has ended; 0 if none has that anybody has met. */
   long lastEnded(int state) {
     NodeState node = states.get(state);
-    return node.isUp()
-        ? node.life().incarnation() - 1
-        : node.durable().map(VoteRecord::incarnation).orElse(0L);
+    return node.isUp() ? node.life().start() - 1 : plan.cast().startOf(node.node(), node.durable());
   }
 
   boolean isActive(int state) {
@@ -168,7 +165,9 @@ final class Transitions {
           outcomes(
               before,
               new Input.ProcessDead(
-                  Cast.id(DeadProcess.node(argument)), DeadProcess.incarnation(argument)));
+                  Cast.id(DeadProcess.node(argument)),
+                  plan.cast()
+                      .incarnation(DeadProcess.node(argument), DeadProcess.start(argument))));
       case DELAYS ->
           outcomes(
               before,

@@ -37,7 +37,7 @@ final class Words {
                   .formatted(
                       node,
                       Cast.id(DeadProcess.node(Action.argument(action))),
-                      DeadProcess.incarnation(Action.argument(action)));
+                      DeadProcess.start(Action.argument(action)));
           case DELAYS ->
               node
                   + (Action.argument(action) == 0
