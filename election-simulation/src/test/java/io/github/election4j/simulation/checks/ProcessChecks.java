@@ -17,7 +17,9 @@ public record ProcessChecks(
     PreVoteTally preVotes,
     ReleaseRules releases,
     MessageBound messages,
-    EligibilityRules eligibility) {
+    EligibilityRules eligibility,
+    HandOverRequests handOvers,
+    ToldState told) {
 
   /** Checks {@link Invariant#EVENTS_IN_ORDER} for one process. */
   public static final class EventOrder {

@@ -18,6 +18,7 @@ public final class Summary {
               "simulation.runs",
               "replicas.runs",
               "jobs.runs",
+              "commands.runs",
               "exploration.states")
           .anyMatch(option -> System.getProperty(option) != null);
 

@@ -26,6 +26,7 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
 
   public enum Ground {
     CLUSTER,
+    COMMANDS,
     FOUNDERS,
     GATHERING,
     EMPTY_START,

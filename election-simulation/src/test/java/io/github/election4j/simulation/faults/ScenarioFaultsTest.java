@@ -46,7 +46,9 @@ class ScenarioFaultsTest {
           "forgets with the promise to the dead what it promised in other terms",
               new Scenario("proof-keeps-other-promises.txt", TWO_ACTIVE),
           "makes no promise to itself when it steps down",
-              new Scenario("lease-outlasts-step-down.txt", "knows leader c of term 2, active for"));
+              new Scenario("lease-outlasts-step-down.txt", "knows leader c of term 2, active for"),
+          "keeps an inherited change until it is elected",
+              new Scenario("inherited-change-successor-cut-off.txt", "b  has configuration 3.6"));
 
   /** The symptom is the harm that the fault does, so that a harmless difference does not count. */
   private record Scenario(String file, String symptom) {}

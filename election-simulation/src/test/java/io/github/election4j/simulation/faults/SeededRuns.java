@@ -16,6 +16,7 @@ import io.github.election4j.simulation.checks.Run;
 import io.github.election4j.simulation.hostile.Attack;
 import io.github.election4j.simulation.jobs.JobStory;
 import io.github.election4j.simulation.jobs.RecordsRun;
+import io.github.election4j.simulation.messages.CommandsRun;
 import io.github.election4j.simulation.messages.RunId;
 import io.github.election4j.simulation.messages.SimulatedRun;
 import io.github.election4j.simulation.replicas.ReplicaPlan;
@@ -44,6 +45,7 @@ public final class SeededRuns implements MutantSearch {
           case JOBS -> new JobStory(seed);
           case RECORDS -> new RecordsRun(seed);
           case ATTACK -> Attack.of(seed);
+          case COMMANDS -> new CommandsRun(seed);
           case CLUSTER -> new SimulatedRun(RunId.of(seed));
           case BYTES, GROWTH, SCENARIO, THREADS, EXPLORATION ->
               throw new IllegalArgumentException(ground + " has no run of messages");

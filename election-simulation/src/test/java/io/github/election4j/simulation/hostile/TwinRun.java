@@ -47,6 +47,8 @@ final class TwinRun extends PlayedCluster {
    * @param elected whether another leader is elected while there are two
    * @param refused whether the end of the leader is proved then: nobody is asked before votes are
    * @param startedAgain whether the member had been started more than once before there were two
+   * @param stopped whether the directory is copied while the member is stopped, so that both
+   *     processes start from the same record
    */
   private record Way(
       int founders,
@@ -57,7 +59,8 @@ final class TwinRun extends PlayedCluster {
       Reached reached,
       boolean elected,
       boolean refused,
-      boolean startedAgain) {
+      boolean startedAgain,
+      boolean stopped) {
 
     static Way draw(SplittableRandom random) {
       int founders = 3 + random.nextInt(3);
@@ -71,6 +74,7 @@ final class TwinRun extends PlayedCluster {
           reached,
           // Two that answer at one address in turns could vote twice, which only time ends.
           random.nextBoolean() && reached != Reached.IN_TURNS,
+          random.nextBoolean(),
           random.nextBoolean(),
           random.nextBoolean());
     }
@@ -128,13 +132,13 @@ final class TwinRun extends PlayedCluster {
     SimulatedNode leader = awaitLeader("before there were two");
     pass(CONFIRMED_AFTER * UNIT);
     if (way.startedAgain()) {
-      first.crash();
-      first.start();
-      pass(CONFIRMED_AFTER * UNIT);
-      leader = awaitLeader("when '%s' had been started again".formatted(first.id()));
+      leader = restartFirst();
     }
     if (way.copied()) {
       second.store().commit(first.store().load().orElseThrow());
+    }
+    if (way.stopped()) {
+      leader = restartFirst();
     }
     both = true;
     second.start();
@@ -158,6 +162,14 @@ final class TwinRun extends PlayedCluster {
     awaitLeader("when '%s' had gone, %s".formatted(last.id(), this));
   }
 
+  /** Returns the leader after the restart. */
+  private SimulatedNode restartFirst() {
+    first.crash();
+    first.start();
+    pass(CONFIRMED_AFTER * UNIT);
+    return awaitLeader("when '%s' had been started again".formatted(first.id()));
+  }
+
   private void end(SimulatedNode leader) {
     long start = leader.store().load().orElseThrow().incarnation();
     leader.crash();
@@ -173,7 +185,11 @@ final class TwinRun extends PlayedCluster {
     if (losses(leader) > 0) {
       throw new Violation(Invariant.LEADER_UNDISTURBED, this + ": " + inWords());
     }
-    boolean told = way.reached() != Reached.IN_TURNS || first == leader;
+    // A copy that receives the heartbeats sends no request, so nobody can tell it that it is older.
+    boolean onlyIgnored =
+        way.reached() == Reached.THE_SECOND
+            && second.sender().incarnation() < first.sender().incarnation();
+    boolean told = (way.reached() != Reached.IN_TURNS || first == leader) && !onlyIgnored;
     if (way.copied() && told && !hasFailed(first) && !hasFailed(second)) {
       throw new Violation(Invariant.COPY_ENDS, this + ": " + inWords());
     }

@@ -188,6 +188,11 @@ final class FaultInjector {
         if (random.nextInt(8) == 0) {
           wanted = wanted.withPriority(random.nextInt(3));
         }
+        if (random.nextInt(8) == 0) {
+          // The simulated network delivers by id, so the member is reached at either address.
+          wanted =
+              new Member(wanted.id(), wanted.id() + ":7401", wanted.priority(), wanted.voter());
+        }
         if (random.nextInt(4) != 0) {
           members.add(wanted);
         }

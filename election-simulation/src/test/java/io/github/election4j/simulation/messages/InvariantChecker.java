@@ -15,7 +15,9 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.checks.EligibilityRules;
+import io.github.election4j.simulation.checks.HandOverRequests;
 import io.github.election4j.simulation.checks.LeaseEnds;
+import io.github.election4j.simulation.checks.MemberRequests;
 import io.github.election4j.simulation.checks.MembershipRules;
 import io.github.election4j.simulation.checks.NodeChecks;
 import io.github.election4j.simulation.checks.NodeChecks.CampaignTally;
@@ -30,6 +32,8 @@ import io.github.election4j.simulation.checks.ProcessChecks.PreVoteTally;
 import io.github.election4j.simulation.checks.ProcessChecks.ReleaseRules;
 import io.github.election4j.simulation.checks.Roster;
 import io.github.election4j.simulation.checks.SentRules;
+import io.github.election4j.simulation.checks.Step;
+import io.github.election4j.simulation.checks.ToldState;
 import io.github.election4j.simulation.messages.Messenger.OutgoingCall;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
@@ -57,6 +61,7 @@ public final class InvariantChecker implements Watch {
   private final TermLeaders leaders;
   private final VoteHistory votes;
   private final MembershipRules membership;
+  private final MemberRequests memberRequests;
   private final List<NodeChecks> nodes = new ArrayList<>();
   private final List<ProcessChecks> processes = new ArrayList<>();
   private final MachineSettings[] settings;
@@ -74,6 +79,7 @@ public final class InvariantChecker implements Watch {
     this.leaders = new TermLeaders(roster);
     this.votes = new VoteHistory(roster);
     this.membership = new MembershipRules(roster, plan.settings().smallestMinimumQuorum());
+    this.memberRequests = new MemberRequests(roster);
     this.settings = plan.settings().atFirst().toArray(MachineSettings[]::new);
     this.mayFail = new boolean[roster.size()];
     this.leases = new Lease[roster.size()];
@@ -104,7 +110,9 @@ public final class InvariantChecker implements Watch {
         new PreVoteTally(roster, node, settings[node].minimumQuorum()),
         new ReleaseRules(id),
         new MessageBound(id, stretch, allowed),
-        new EligibilityRules(id, settings[node]));
+        new EligibilityRules(id, settings[node]),
+        new HandOverRequests(roster, node, settings[node], plan.rpcTimeoutNanos(), memberRequests),
+        new ToldState(id));
   }
 
   int elections() {
@@ -147,6 +155,7 @@ public final class InvariantChecker implements Watch {
     leases[node] = Lease.NONE;
     votersBefore.remove(node);
     membership.crashed(node);
+    memberRequests.crashed(node);
     nodes.get(node).tally().crashed();
     nodes.get(node).ledger().crashed();
   }
@@ -200,7 +209,14 @@ public final class InvariantChecker implements Watch {
 
   @Override
   public void replied(int node, OutgoingCall call, PeerReply reply, NodeView view, long nowNanos) {
-    if (!isOfKnownDisk(reply.header().sender(), view.cluster().configuration())) {
+    // A candidate acts on the configuration in its requests, which a hung disk keeps unpublished.
+    Configuration known =
+        switch (call.request()) {
+          case PeerRequest.PreVoteRequest preVote -> preVote.configuration();
+          case PeerRequest.VoteRequest vote -> vote.configuration();
+          default -> view.cluster().configuration();
+        };
+    if (!isOfKnownDisk(reply.header().sender(), known)) {
       return;
     }
     if (reply.granted() && call.request() instanceof PeerRequest.PreVoteRequest preVote) {
@@ -236,8 +252,11 @@ public final class InvariantChecker implements Watch {
   }
 
   @Override
-  public void stepped(int node, Input input, List<Effect> effects, Optional<VoteRecord> durable) {
-    nodes.get(node).sent().stepped(input, effects, durable);
+  public void stepped(int node, Step step, Optional<VoteRecord> durable) {
+    nodes.get(node).sent().stepped(step.input(), step.effects(), durable);
+    memberRequests.stepped(node, step);
+    processes.get(node).handOvers().stepped(step);
+    processes.get(node).told().stepped(step);
   }
 
   @Override
@@ -367,11 +386,10 @@ public final class InvariantChecker implements Watch {
     }
   }
 
-  /** A leader is part of its quorum, so it owes a stretched lease what its voters owe. */
+  /** A leader is part of its quorum, so it owes its lease what its voters owe. */
   private void promisesItself(int node, NodeView view, NodeProcess.Instant instant) {
     long now = instant.nowNanos();
-    if (LeaseEnds.isBounded(view.lease(), now, settings[node])
-        && view.lease().untilNanos() - now > settings[node].leaseNanos()) {
+    if (LeaseEnds.isBounded(view.lease(), now, settings[node])) {
       PromiseBook book = nodes.get(node).promises();
       VoteRecord durable = instant.durable().orElseThrow();
       PromiseBook.Holder self = new PromiseBook.Holder(node, durable.incarnation());
@@ -444,6 +462,14 @@ public final class InvariantChecker implements Watch {
     processes.get(node).eligibility().endsTasks(term);
   }
 
+  boolean mayHandOver(int node, NodeView view) {
+    return processes.get(node).handOvers().mayHandOver(view);
+  }
+
+  boolean hasLed(String id, long term) {
+    return leaders.hasLed(roster.index(id), term);
+  }
+
   EligibilityRules eligibility(int node) {
     return processes.get(node).eligibility();
   }
@@ -465,6 +491,10 @@ public final class InvariantChecker implements Watch {
             Invariant.ONE_LEADER_A_TERM,
             "%s and %s lead term %d".formatted(roster.id(first), roster.id(node), term));
       }
+    }
+
+    boolean hasLed(int node, long term) {
+      return leaders.getOrDefault(term, Roster.UNKNOWN) == node;
     }
 
     int elections() {

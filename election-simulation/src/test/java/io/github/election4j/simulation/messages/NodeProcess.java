@@ -4,6 +4,7 @@
  */
 package io.github.election4j.simulation.messages;
 
+import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.driver.Environment;
 import io.github.election4j.core.driver.GroupDriver;
@@ -14,6 +15,8 @@ import io.github.election4j.core.driver.context.GroupListener;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.runtime.SimulatedElections;
+import io.github.election4j.core.testkit.LockstepPlatform;
 import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.internal.work.CallTrigger;
@@ -41,7 +44,7 @@ public final class NodeProcess {
   private final SimulatedTasks tasks;
   private final Optional<JobProcess> jobs;
   private final WiredDriver wired;
-  private final long graceNanos;
+  private final ElectionSettings settings;
 
   /** A request that was taken in, and when, on the node's clock. */
   record Asked(
@@ -57,7 +60,7 @@ public final class NodeProcess {
     this.node = node;
     this.machine = machine;
     this.random = random;
-    ElectionSettings settings = node.driverSettings();
+    settings = node.driverSettings();
     platform = new SimulatedPlatform(node.cluster().timeline(), node.clock(), random.split());
     observer = new StepObserver(this, machine, settings.timing());
     transport = new SimulatedTransport(this, random.split());
@@ -65,7 +68,6 @@ public final class NodeProcess {
     tasks = new SimulatedTasks(this, random.split());
     jobs = node.cluster().scheduledJobs().map(history -> history.newProcess(node.id(), platform));
     TaskLauncher launcher = jobs.isPresent() ? jobs.get() : tasks;
-    graceNanos = settings.handOver().taskGrace().toNanos();
     Runnable onEnd = () -> output(() -> node.processStopped(view().role()));
     GroupListener listener = jobs.map(scheduled -> scheduled.listen(observer)).orElse(observer);
     Environment environment = Environment.start(platform, node.cluster().delayPeriod());
@@ -133,7 +135,12 @@ public final class NodeProcess {
   }
 
   long graceNanos() {
-    return graceNanos;
+    return settings.handOver().taskGrace().toNanos();
+  }
+
+  /** Returns the public API of this member, for threads of {@code threads}. */
+  Election newElection(LockstepPlatform threads) {
+    return SimulatedElections.above(wired, settings, threads);
   }
 
   PeerHandler handler() {

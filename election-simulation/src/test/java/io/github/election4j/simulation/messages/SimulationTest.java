@@ -11,8 +11,11 @@ import io.github.election4j.core.testkit.Nanos;
 import io.github.election4j.simulation.checks.LongSearch;
 import io.github.election4j.simulation.checks.Summary;
 import io.github.election4j.simulation.messages.Campaigns.RunResult;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs whole clusters of the real machine and driver in virtual time. {@code -Dsimulation.seed=ID}
@@ -58,6 +61,21 @@ class SimulationTest {
     Campaigns campaigns = new Campaigns();
     campaigns.run(run);
     assertTrue(campaigns.runs() > 0, "no seed was run");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        // A leader that began as the sole voter restarts with shorter timeouts.
+        "12453::CRASH+CLOSE+GROW_OR_SHRINK+OTHER_SETTINGS",
+        // Several inputs follow each pause of a sole initial member.
+        "13904::PAUSE+TRANSFER+FALSE_EVIDENCE+MEMBERS",
+        // A member with a hung disk counts the pre-vote of a peer whose disk was replaced.
+        "10667"
+      })
+  @DisplayName("A simulated cluster violates no invariant in runs that reach rare states")
+  void rareStates(String id) {
+    assertEquals(Optional.empty(), new SimulatedRun(RunId.parse(id)).violation());
   }
 
   @Test

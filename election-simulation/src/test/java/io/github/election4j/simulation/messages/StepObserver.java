@@ -23,6 +23,7 @@ import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.checks.Exclusivity;
 import io.github.election4j.simulation.checks.ProcessChecks.EventOrder;
+import io.github.election4j.simulation.checks.Step;
 import io.github.election4j.simulation.messages.Cluster.World;
 import io.github.election4j.simulation.messages.Messenger.OutgoingCall;
 import io.github.election4j.simulation.messages.NodeProcess.Asked;
@@ -61,6 +62,10 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
   private final Map<Long, Asked> unanswered = new HashMap<>();
   private Optional<Asked> latestAnswered = Optional.empty();
   private NodeView shown;
+
+  /** The view of the machine after its latest step. */
+  private NodeView decided;
+
   private Timing timing;
   private long stepNanos;
 
@@ -80,6 +85,7 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
     this.machine = machine;
     this.dispatched = new EventOrder(node.id());
     this.shown = machine.view();
+    this.decided = shown;
   }
 
   // ---- from the transport
@@ -145,7 +151,9 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
               Invariant.RELEASED_WHEN_DONE, "%s has a task at %s".formatted(node.id(), ended));
       default -> {}
     }
-    watch.stepped(index, input, effects, node.store().load());
+    NodeView before = decided;
+    decided = machine.view();
+    watch.stepped(index, new Step(input, effects, before, decided, nowNanos), node.store().load());
   }
 
   private void provedDead(Input.ProcessDead dead) {

@@ -9,12 +9,12 @@ import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.simulation.checks.Step;
 import io.github.election4j.simulation.messages.Messenger.OutgoingCall;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.VoteRecord;
-import java.util.List;
 import java.util.Optional;
 
 /** Is told what processes do, as they do it. Throws {@code Violation} if that is wrong. */
@@ -34,7 +34,7 @@ public interface Watch {
       int node, OutgoingCall call, PeerReply reply, NodeView view, long nowNanos) {}
 
   /** A step was made; its effects have not been executed yet. */
-  default void stepped(int node, Input input, List<Effect> effects, Optional<VoteRecord> durable) {}
+  default void stepped(int node, Step step, Optional<VoteRecord> durable) {}
 
   default void persists(int node, VoteRecord record) {}
 

@@ -25,12 +25,15 @@
  *       run then follows the manual's procedure for a lost disk.
  *   <li>Clocks run inside and outside the assumed drift, timers fire early, and the wall clock
  *       jumps.
- *   <li>Members join, leave and are replaced, and a lost majority is recovered.
+ *   <li>Members join, leave, move and are replaced, and a lost majority is recovered.
  *   <li>Attackers send any message at any time: see the package {@code hostile}.
  * </ul>
  *
  * <p>Members with fixed timeouts are mixed with members that have different maximum timeouts. Some
  * runs mix the default timeouts with those of previews 1 and 2.
+ *
+ * <p>{@code CommandsRun} uses the same cluster, but asks for members and hand-overs through the
+ * blocking methods of {@code Election}.
  *
  * <p>{@code SlowMembersTest} adds a lasting delay of up to 1.1 s to the network and the disk, and
  * requires a stable leader. It runs with the default timeouts, and with adaptive timeouts that
