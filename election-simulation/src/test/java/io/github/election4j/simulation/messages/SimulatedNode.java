@@ -87,6 +87,11 @@ public final class SimulatedNode {
     return machineSettings.get(settingsInForce);
   }
 
+  /** The planned heartbeat interval, which repeated heartbeats use in full. */
+  long heartbeatNanos() {
+    return make.settings().get(settingsInForce).timing().heartbeatNanos();
+  }
+
   /**
    * The settings for the driver of a new process. Its grace for tasks is the usual one, a short
    * one, or one that ends after the machine has stopped waiting, as if that timer were lost.

@@ -8,8 +8,10 @@ import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Nanos;
+import io.github.election4j.core.testkit.NodeClock;
 import io.github.election4j.core.testkit.Timeline;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.checks.Run;
@@ -119,14 +121,14 @@ public final class SimulatedRun implements Run {
       awaitMembers();
     }
     awaitPreferredLeader();
-    new QuietTime(cluster).pass();
+    ifHeartbeatsSuffice(() -> new QuietTime(cluster).pass());
     awaitConfiguredTimes();
-    new TroubledNode(cluster, random.split()).run();
+    ifHeartbeatsSuffice(new TroubledNode(cluster, random.split())::run);
     failOver();
     awaitPreferredLeader();
     // A voter that still writes the new leader's configuration would be a second node in trouble.
     settle();
-    new TroubledNode(cluster, random.split()).loseDisk();
+    ifHeartbeatsSuffice(new TroubledNode(cluster, random.split())::loseDisk);
     if (plan.changesMembers() && cluster.gone() != 0) {
       addWipedNodesAgain();
     }
@@ -168,6 +170,34 @@ public final class SimulatedRun implements Run {
           Invariant.TIMES_SHRINK,
           "%s have stretched times: %s".formatted(stretchedMembers(), cluster.inWords()));
     }
+  }
+
+  /**
+   * Runs a check that expects a healthy leader, unless a voter's election timeout can end between
+   * two of the leader's heartbeats (design, section 7 rule 6, Refusals). That takes a voter with
+   * the fixed timeouts of {@code LOCAL}, a leader with the default timeouts, and clocks at opposite
+   * ends of the drift.
+   */
+  private void ifHeartbeatsSuffice(Runnable check) {
+    SimulatedNode leader = cluster.agreedLeader().orElseThrow();
+    double gapNanos =
+        inTrueTime(leader, leader.heartbeatNanos()) + plan.hardware().delay().spreadNanos();
+    Configuration configuration = leader.view().cluster().configuration();
+    if (cluster.nodes().stream()
+        .filter(node -> node.isRunning() && configuration.isVoter(node.id()))
+        .allMatch(voter -> inTrueTime(voter, minElectionNanos(voter)) > gapNanos)) {
+      check.run();
+    }
+  }
+
+  private static long minElectionNanos(SimulatedNode node) {
+    MachineSettings settings = node.settings();
+    return settings.stretched(
+        settings.timing().minElectionNanos(), node.process().promiseInForceNanos());
+  }
+
+  private static double inTrueTime(SimulatedNode node, long nanos) {
+    return (double) nanos * NodeClock.TRUE_RATE / node.clock().rate();
   }
 
   /** A follower takes the times of its leader, whose configured ones may be longer than its own. */
