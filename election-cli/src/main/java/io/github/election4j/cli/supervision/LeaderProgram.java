@@ -347,7 +347,7 @@ public final class LeaderProgram implements AutoCloseable {
     long passed = System.nanoTime() - run.startNanos;
     backOff.onRunEnded(Duration.ofNanos(passed));
     if (plan.restart() && over.isByItself() && over.number() != 0) {
-      stayOut(run, over.number(), backOff.afterFailure(isAlone(run.member)));
+      stayOut(run, leadership, over.number(), backOff.afterFailure(isAlone(run.member)));
       return;
     }
     if (over.kind() == Kind.ENDED_BY_ITSELF && passed < MIN_TENURE.toNanos()) {
@@ -379,15 +379,21 @@ public final class LeaderProgram implements AutoCloseable {
 
   /**
    * Makes the member ineligible for the duration of {@code pause}. An ineligible member hands over
-   * leadership and is skipped in elections, so the other members can try to run the program.
+   * leadership and is skipped in elections, so the other members can try to run the program. An
+   * ineligible replica without a successor can stay active until the pause is over. It then
+   * resigns, because the program starts only in a new term.
    */
-  private void stayOut(Run run, long status, Duration pause) {
+  private void stayOut(Run run, Leadership leadership, long status, Duration pause) {
     run.member.eligible(false);
     terminal.printMessage(
         "election run: The program of group '%s' failed with status %d. This member will not lead for %d s, so that another member can try. If the program fails on all members, there is no leader."
             .formatted(run.group, status, pause.toSeconds()));
     CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS, VIRTUAL_THREADS)
-        .execute(() -> run.member.eligible(true));
+        .execute(
+            () -> {
+              run.member.eligible(true);
+              handOver(run.member, leadership);
+            });
   }
 
   private static void handOver(Election member, Leadership leadership) {
