@@ -273,8 +273,7 @@ public interface Election extends AutoCloseable {
    * {@linkplain #whileLeader(LeadershipTask, OnFailure) failure policy}.
    *
    * <p>Each run inherits the calling thread's context class loader and inheritable thread locals,
-   * as captured by this call. If the JVM once fails to start a run's thread, later runs lack the
-   * thread locals.
+   * as captured by this call.
    *
    * @param task the task to run on the leader
    * @return the registration. Closing it prevents further runs and interrupts the current run,

@@ -79,6 +79,11 @@ public final class LegacyMembers {
     return heardTerm == legacyTerm;
   }
 
+  /** Like {@link #wasPredecessor}, but only if that leader's term is later than {@code term}. */
+  boolean wasPredecessorAfter(long term) {
+    return wasPredecessor() && heardTerm > term;
+  }
+
   /** Returns the time up to which a legacy leader is assumed to have run all ticks. */
   OptionalLong ranUntilNanos() {
     return wasPredecessor() ? OptionalLong.of(heardNanos) : earlierNanos;

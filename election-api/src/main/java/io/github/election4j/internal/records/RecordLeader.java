@@ -234,10 +234,10 @@ public final class RecordLeader {
       // that this process has received. A process that has just started has not received any yet,
       // and the records in its file may be stale.
       boolean hasWitnessed = hasFollowed || store.memory().configuration() > 0;
-      if (hasAllClaims
-          || isNewCluster
-          || (hasLegacyVoter() && hasWitnessed)
-          || legacy.wasPredecessor()) {
+      // Once this process has led with complete records, the last leader that it followed is no
+      // longer its predecessor, and a term in between may have been missed.
+      boolean followsLegacy = legacy.wasPredecessorAfter(store.memory().completeTerm());
+      if (hasAllClaims || isNewCluster || (hasLegacyVoter() && hasWitnessed) || followsLegacy) {
         result =
             assumedNanos.isPresent()
                 ? new ReadResult.AssumedUntil(assumedNanos.getAsLong())

@@ -51,7 +51,7 @@ public final class Timetable {
    * A read or a write of the job records is considered stalled after this time without progress. By
    * then, a temporary problem would already have caused a timeout or the loss of the lease.
    */
-  private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
+  public static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
 
   private static final long START_RETRY_NANOS = Duration.ofMillis(10).toNanos();
   private static final long REPEAT_RETRY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -105,7 +105,12 @@ public final class Timetable {
   public void add(JobState job, Now now) {
     jobs.put(job.name, job);
     replication.onNeeded();
-    tenure.ifPresent(own -> own.plan(job, now));
+    tenure.ifPresent(
+        own -> {
+          own.plan(job, now);
+          // A run of a closed job may still own the name. The new job decides when it is stuck.
+          openNames.ownerOf(job.name).filter(own.runs::contains).ifPresent(own::watch);
+        });
   }
 
   private Optional<JobState> find(String name) {
@@ -230,7 +235,7 @@ public final class Timetable {
     /** The runs that have started in this leadership and have not ended, oldest first. */
     private final Set<StartedRun> runs = new LinkedHashSet<>();
 
-    /** The {@link #runs} that are not stuck, ordered by the time at which each is checked next. */
+    /** The {@link #runs} that may become stuck, ordered by the time of their next check. */
     private final DueQueue<StartedRun> watched = new DueQueue<>();
 
     /**
@@ -354,7 +359,7 @@ public final class Timetable {
 
     void plan(JobState job, Now now) {
       if (!job.hasTicks()) {
-        enqueue(job, now);
+        enqueuePlanned(job, now);
       } else if (planner.isPresent()) {
         withdraw(job);
         callSchedule(
@@ -362,12 +367,16 @@ public final class Timetable {
             now,
             () -> {
               planner.get().plan(job, !mayFinishTick(job.name), now);
-              if (job.onPlanned()) {
-                runner.onScheduleRecovered(job.name);
-              }
-              enqueue(job, now);
+              enqueuePlanned(job, now);
             });
       }
+    }
+
+    private void enqueuePlanned(JobState job, Now now) {
+      if (job.onPlanned()) {
+        runner.onScheduleRecovered(job.name);
+      }
+      enqueue(job, now);
     }
 
     /**
@@ -481,8 +490,12 @@ public final class Timetable {
 
     void track(StartedRun run) {
       runs.add(run);
-      watched.addAt(run, run.started().nanos() + MIN_STUCK_NANOS);
+      watch(run);
       run.job.onRunStarted();
+    }
+
+    void watch(StartedRun run) {
+      watched.addAt(run, run.started().nanos() + MIN_STUCK_NANOS);
     }
 
     void untrack(StartedRun run) {

@@ -105,7 +105,10 @@ final class Outcomes {
     if (run.outcome(thrown, /* mayRepeat= */ false) == Outcome.INTERRUPTED) {
       return Optional.of(onCutShort(run, job, thrown, ""));
     }
-    onFinished(run, job, thrown, tracked);
+    if (tracked) {
+      setFailing(job, run.term(), thrown);
+    }
+    thrown.ifPresent(failure -> onFailure(run, job, failure));
     return Optional.empty();
   }
 
@@ -115,19 +118,16 @@ final class Outcomes {
     Optional<String> job = Optional.of(started.name());
     // The lack of a thread is logged as a failure, even if the run will be repeated.
     if (outcome != Outcome.INTERRUPTED || run.lacksThread) {
-      onFinished(run, job, thrown, true);
+      setFailing(job, run.term(), thrown);
+      // Checked after setFailing(), so that either this thread or forgetJob() removes the failure.
+      if (run.isCancelled()) {
+        failedJobs.remove(job);
+      }
+      thrown.ifPresent(failure -> onFailure(run, job, failure));
     } else {
       thrown.filter(Error.class::isInstance).ifPresent(error -> onFailure(run, job, error));
       onCutShort(run, job, thrown, ". " + started.describeRepetition());
     }
-  }
-
-  private void onFinished(
-      Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
-    if (tracked) {
-      setFailing(job, run.term(), thrown);
-    }
-    thrown.ifPresent(failure -> onFailure(run, job, failure));
   }
 
   void onScheduleFailed(String name, long term, Throwable thrown, Duration delay) {
@@ -150,7 +150,9 @@ final class Outcomes {
   }
 
   void onStuck(StartedRun run, Duration taken) {
-    stuck.add(run);
+    if (!stuck.add(run)) {
+      return;
+    }
     Optional<List<StackTraceElement>> stack = run.stack();
     // A manual clock can jump ahead before a thread has had any time to begin.
     boolean starved = stack.isEmpty() && host.hasRealClock();

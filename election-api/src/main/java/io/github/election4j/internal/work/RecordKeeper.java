@@ -34,7 +34,7 @@ final class RecordKeeper {
 
   private static final String NO_ENVELOPES =
       "keeps no records of its scheduled jobs, because its transport has no envelopes. A failover"
-          + " can lose or repeat a tick, and each hand-over repeats a finished job with"
+          + " can lose or repeat a tick, and each hand-over can repeat a finished job with"
           + " atLeastOnceWithin. Let the transport, and any wrapper around it, implement"
           + " ByteTransport or EnvelopeTransport";
 
@@ -56,6 +56,7 @@ final class RecordKeeper {
   private volatile boolean inUse;
 
   private Optional<Throwable> lastFailure = Optional.empty();
+  private long failedNanos;
 
   interface Listener {
     /** Called on any thread when this member first schedules a job or receives an envelope. */
@@ -172,9 +173,12 @@ final class RecordKeeper {
     return reply;
   }
 
-  /** Returns the latest failure to exchange records with a peer. Called on the worker. */
-  Optional<Throwable> lastFailure() {
-    return lastFailure;
+  /**
+   * Returns the latest failure to exchange records with a peer, if it happened within {@code
+   * nanos}. Called on the worker.
+   */
+  Optional<Throwable> failureWithin(long nanos) {
+    return lastFailure.filter(any -> host.nanoTime() - failedNanos <= nanos);
   }
 
   /**
@@ -212,7 +216,10 @@ final class RecordKeeper {
       call.receiver().onUnsupported();
       return;
     }
-    lastFailure = Optional.ofNullable(cause).or(() -> lastFailure);
+    if (cause != null) {
+      lastFailure = Optional.of(cause);
+      failedNanos = host.nanoTime();
+    }
     Optional<RecordMessage> message = Optional.empty();
     try {
       if (reply != null && reply.sender().equals(call.peer())) {

@@ -198,12 +198,17 @@ final class Run implements Leadership {
     return thrown.isPresent() ? Outcome.FAILED : Outcome.SUCCEEDED;
   }
 
+  /** Returns whether the registration that started this run is closed. */
+  boolean isCancelled() {
+    return cancelled.getAsBoolean();
+  }
+
   /**
    * Returns the part of a message that explains why the run was cut short, and, where possible,
    * what to change.
    */
   String whyCutShort() {
-    if (cancelled.getAsBoolean() && interrupted) {
+    if (isCancelled() && interrupted) {
       return "the registration of its task was closed";
     }
     if (hasValidLease() && isJvmShuttingDown()) {
@@ -230,7 +235,7 @@ final class Run implements Leadership {
    */
   boolean isFailure(Throwable thrown) {
     if (thrown instanceof InterruptedException || thrown instanceof JobCutShortException) {
-      return hasValidLease() && !interrupted && !cancelled.getAsBoolean();
+      return hasValidLease() && !interrupted && !isCancelled();
     }
     // Outside a job, the run must stop as soon as the lease ends, even before its interrupt
     // arrives.

@@ -96,8 +96,8 @@ public final class ThreadTaskLauncher implements TaskLauncher {
 
   /**
    * The unstarted thread for the next run. Starting a run consumes the thread, and this field stays
-   * empty until that thread has created its successor. The field also stays empty if the thread
-   * could not be started.
+   * empty until that thread has created its successor. A thread that could not be started is put
+   * back, so that the registration's thread locals are not lost.
    */
   private volatile Optional<Unstarted> next = Optional.empty();
 
@@ -256,7 +256,12 @@ public final class ThreadTaskLauncher implements TaskLauncher {
         next = Optional.empty();
         adopt(unstarted.thread);
         unstarted.body = () -> runWhileNeeded(this);
-        threads.start(unstarted.thread);
+        try {
+          threads.start(unstarted.thread);
+        } catch (RuntimeException | Error noThread) {
+          next = Optional.of(unstarted).filter(it -> it.thread.getState() == Thread.State.NEW);
+          throw noThread;
+        }
         hasVirtualThread = unstarted.thread.isVirtual();
       }
     }

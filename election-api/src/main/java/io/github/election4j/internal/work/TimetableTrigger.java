@@ -253,7 +253,7 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
             host.leadership().term(),
             topic,
             topic + ". " + RecordKeeper.CHECK_TRANSPORT + ".",
-            records.lastFailure());
+            records.failureWithin(Timetable.STALL_NANOS));
       }
     }
 

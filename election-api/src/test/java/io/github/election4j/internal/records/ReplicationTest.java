@@ -406,6 +406,25 @@ class ReplicationTest {
   }
 
   @Test
+  @DisplayName("A leader without records removes the doubt of its successor's first term only")
+  void legacyPredecessor() {
+    LegacyMembers legacy = new LegacyMembers();
+    members.put("a", new Replication(stores.get("a"), legacy, ++starts));
+    elect("b");
+    legacy.onHeartbeat("b", term, nanos);
+    legacy.onLegacyLeader(term);
+    update("a");
+    RecordLeader first = lead("a");
+    assertEquals(new ReadResult.AssumedUntil(nanos), first.result());
+    first.recordDoubt(Instant.EPOCH);
+
+    term++;
+    List.of("b", "c").forEach(this::start);
+
+    assertEquals(IN_DOUBT, lead("a").result());
+  }
+
+  @Test
   @DisplayName("A leader ignores job records that it had requested in an earlier leadership")
   void answerOfEarlierTerm() {
     lead("a");

@@ -12,6 +12,7 @@ import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
 import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.records.RecordCodec;
+import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.internal.records.TestRecords;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,8 +20,10 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +161,58 @@ class TimetableTest extends PlayedTimetable {
     assertEquals(
         List.of("quick is stuck after 20", "slow is stuck after 45", "minutely is stuck after 60"),
         warnings);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000000, job is stuck after 60", "50000,"})
+  @DisplayName("A run of a closed job is reported as stuck if it blocks the next job of that name")
+  void stuckRunOfClosedJob(long duration, String warning) {
+    add("job", delayed(60_000), duration);
+    lead();
+    passTo(10_000);
+    timetable.remove("job");
+    passTo(25_000);
+    add("job", delayed(60_000), 5);
+    passTo(100_000);
+
+    assertEquals(Stream.ofNullable(warning).toList(), warnings);
+  }
+
+  @Test
+  @DisplayName("A run is stuck by the period of the job that has replaced its own")
+  void stuckByNewPeriod() {
+    add("job", delayed(YEAR), 1_000_000);
+    lead();
+    passTo(30_000);
+    timetable.remove("job");
+    add("job", delayed(40_000), 5);
+    passTo(100_000);
+
+    assertEquals(List.of("job is stuck after 40"), warnings);
+  }
+
+  @Test
+  @DisplayName("A job with a fixed delay runs again after an error in the timetable")
+  void fixedDelayAfterError() {
+    add("job", delayed(1_000), 5);
+    AtomicBoolean isFull = new AtomicBoolean(true);
+    store.restore(
+        new RecordFile() {
+          @Override
+          public void onChanged(Duration interval) {
+            if (isFull.getAndSet(false)) {
+              throw new OutOfMemoryError("for the test");
+            }
+          }
+        });
+    lead();
+    passTo(500);
+    lead();
+
+    assertTrue(timetable.poll(now()) > 0, "the timetable asks for a busy loop");
+    passTo(3_000);
+    assertEquals(List.of("job fails for 1", "job recovers"), warnings);
+    assertEquals(List.of(0L, 500L, 1_505L, 2_510L), starts("job"));
   }
 
   @Test

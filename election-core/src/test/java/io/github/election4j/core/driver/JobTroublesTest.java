@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionHealth;
 import io.github.election4j.OnFailure;
+import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.core.app.TestThreads;
 import io.github.election4j.core.platform.Clock;
@@ -26,12 +27,14 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -62,6 +65,21 @@ class JobTroublesTest {
     @Override
     public Instant wallTime() {
       return Instant.now().plusNanos(aheadNanos.get());
+    }
+  }
+
+  /** Advances by 100 ms at each reading, and not with real time. */
+  private static final class CountingClock implements Clock {
+    private final AtomicLong readings = new AtomicLong();
+
+    @Override
+    public long nanoTime() {
+      return Duration.ofMillis(100).toNanos() * readings.incrementAndGet();
+    }
+
+    @Override
+    public Instant wallTime() {
+      return Instant.EPOCH.plusNanos(nanoTime());
     }
   }
 
@@ -160,6 +178,58 @@ class JobTroublesTest {
     Await.until("it is logged", () -> !member.log.isEmpty());
     assertEquals(WorkHost.Level.ERROR, member.log.getFirst().level());
     assertTrue(member.log.getFirst().text().startsWith("Job 'bill' failed"));
+  }
+
+  @Test
+  @DisplayName("A job that closes its registration and then throws does not count as failing")
+  void givesUp() {
+    CompletableFuture<Registration> registration = new CompletableFuture<>();
+    registration.complete(
+        work.schedule(
+            "bill",
+            OFTEN,
+            run -> {
+              registration.join().close();
+              throw new IOException("gives up");
+            }));
+    member.lead(1);
+
+    Await.until("the failure is counted", () -> work.status().failures() == 1);
+    assertFalse(work.status().failing());
+    assertEquals(WELL, work.addTo(WELL));
+  }
+
+  @Test
+  @DisplayName("The warning of a stall has the cause of that stall, and not of an earlier one")
+  void causeOfStall() {
+    TestWork pair =
+        new TestWork(new CountingClock(), threads, Duration.ofHours(1), input -> {}, event -> {});
+    IOException refused = new IOException("refused");
+    try {
+      pair.work.schedule("sync", OFTEN, run -> {});
+      pair.peer = Optional.of(() -> CompletableFuture.failedFuture(refused));
+      pair.lead(1);
+      assertEquals(Optional.of(refused), awaitStall(pair, 1).cause());
+
+      pair.peer = Optional.of(CompletableFuture::new);
+      pair.stepDown();
+      pair.lead(2);
+      assertEquals(Optional.empty(), awaitStall(pair, 2).cause());
+    } finally {
+      pair.close();
+    }
+  }
+
+  private static TestWork.Line awaitStall(TestWork leader, int number) {
+    Supplier<List<TestWork.Line>> stalls =
+        () -> leader.log.stream().filter(line -> line.text().startsWith("No tick")).toList();
+    Await.until(
+        "stall " + number,
+        () -> {
+          leader.work.onMembersChanged(); // Wakes the worker, whose poll advances the clock.
+          return stalls.get().size() >= number;
+        });
+    return stalls.get().get(number - 1);
   }
 
   /** A schedule that runs {@code trouble} when the leader calls it, but not during registration. */
@@ -323,6 +393,23 @@ class JobTroublesTest {
     Await.until("the run is repeated", () -> work.jobs().getFirst().lastSuccess().isPresent());
     assertEquals(
         tick.toInstant(), work.jobs().getFirst().latestRun().orElseThrow().scheduledTime());
+  }
+
+  @Test
+  @DisplayName("A job keeps the thread locals of its registration after a thread could not start")
+  void threadLocalsAfterNoThread() {
+    InheritableThreadLocal<String> tenant = new InheritableThreadLocal<>();
+    CompletableFuture<String> inherited = new CompletableFuture<>();
+    tenant.set("eu");
+    work.schedule("report", OFTEN, run -> inherited.complete(tenant.get()));
+    tenant.remove();
+    member.isOutOfThreads = true;
+    member.lead(1);
+    Await.until("the start has failed", () -> work.status().failing());
+
+    member.isOutOfThreads = false;
+
+    assertEquals("eu", inherited.join());
   }
 
   @Test

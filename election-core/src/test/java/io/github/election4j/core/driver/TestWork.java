@@ -29,23 +29,26 @@ import io.github.election4j.spi.Transport;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.WireLimits;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The work of a member with the driver's real host and view. The test plays the machine. */
 final class TestWork {
 
   private static final long LEASE_NANOS = Duration.ofHours(1).toNanos();
 
-  private static final Configuration ALONE =
-      new Configuration(
-          ConfigurationId.FIRST, List.of(new ConfigurationMember("a", "a", 1, true, 0)));
+  private static final Configuration ALONE = voters("a");
+  private static final Configuration PAIR = voters("a", "b");
 
   record Line(WorkHost.Level level, String text, Optional<Throwable> cause) {}
 
@@ -63,6 +66,9 @@ final class TestWork {
   volatile boolean holdsThreadsBack;
 
   final List<Thread> heldBack = new CopyOnWriteArrayList<>();
+
+  /** If present, a second voter "b" exists, and this supplies its reply to each envelope. */
+  volatile Optional<Supplier<CompletableFuture<Envelope>>> peer = Optional.empty();
 
   private final Clock clock;
 
@@ -92,7 +98,7 @@ final class TestWork {
             ElectionSettings.DEFAULTS::timing);
     host =
         new DriverWorkHost(
-            context, view, unusedTransport(), RecordFile.NONE, 1, eligibility, events, () -> {});
+            context, view, transport(), RecordFile.NONE, 1, eligibility, events, () -> {});
     WorkHost counting =
         (WorkHost)
             Proxy.newProxyInstance(
@@ -104,6 +110,12 @@ final class TestWork {
                 });
     work =
         new LeaderWork(counting, new ThreadTaskLauncher(limited(threads.threads())), grace, grace);
+  }
+
+  private static Configuration voters(String... ids) {
+    return new Configuration(
+        ConfigurationId.FIRST,
+        Stream.of(ids).map(id -> new ConfigurationMember(id, id, 1, true, 0)).toList());
   }
 
   private GroupListener recordingListener() {
@@ -141,16 +153,20 @@ final class TestWork {
   }
 
   static NodeView view(Role role, long term, Lease lease) {
+    return view(role, term, lease, ALONE);
+  }
+
+  private static NodeView view(Role role, long term, Lease lease, Configuration configuration) {
     return new NodeView(
         role,
         term,
         Optional.of(new Leader("a", "a", term)).filter(self -> role == Role.LEADER),
         lease,
-        new NodeView.Cluster(ALONE, Optional.empty()));
+        new NodeView.Cluster(configuration, Optional.empty()));
   }
 
   private void publish(Role role, long term, Lease lease) {
-    view.publish(view(role, term, lease));
+    view.publish(view(role, term, lease, peer.isPresent() ? PAIR : ALONE));
     work.onLeaseChanged();
   }
 
@@ -187,7 +203,7 @@ final class TestWork {
         });
   }
 
-  private static Transport unusedTransport() {
+  private Transport transport() {
     return (Transport)
         Proxy.newProxyInstance(
             Transport.class.getClassLoader(),
@@ -195,6 +211,6 @@ final class TestWork {
             (proxy, method, arguments) ->
                 method.getName().equals("maxMessageBytes")
                     ? WireLimits.MAX_MESSAGE_BYTES
-                    : fail("a sole voter calls nobody"));
+                    : peer.orElseGet(() -> fail("a sole voter calls nobody")).get());
   }
 }
