@@ -33,7 +33,9 @@ class MethodJobsTest {
           + " job's registration")
   void changeDuringUpdate() {
     DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
-    MethodJobs jobs = new MethodJobs("poller", JobMethod.allOf(Poller.class).getFirst(), 0);
+    MethodJobs jobs =
+        new MethodJobs(
+            "poller", JobMethod.allOf(Poller.class).getFirst(), 0, new LeaderScheduledProcessor());
     jobs.define(beans);
     List<String> calls = new ArrayList<>();
     InvocationHandler schedule =
