@@ -24,8 +24,8 @@ import java.util.OptionalInt;
 public final class Recovery {
 
   /**
-   * The version of a recovered configuration. It is higher than the first version, so that the
-   * recovered cluster does not bootstrap again.
+   * The lowest version of a recovered configuration. It is higher than the first version, so that
+   * the recovered cluster does not bootstrap again.
    */
   private static final int BOOTSTRAPPED_VERSION = 2;
 
@@ -41,15 +41,21 @@ public final class Recovery {
   private Recovery() {}
 
   /**
-   * Returns the new vote record of a survivor. Survivors that are given the same {@code members}
-   * get the same configuration. At its next start, the survivor assumes that it still owes the lost
-   * cluster a promise of at least {@code longestLeaseNanos}.
+   * Returns the new vote record of a survivor. At its next start, the survivor assumes that it
+   * still owes the lost cluster a promise of at least {@code longestLeaseNanos}.
+   *
+   * <p>The witnesses in {@code members} may come from {@code old}, and then differ between
+   * survivors. So a configuration with a witness has a version above that of {@code old}, and the
+   * survivors adopt the latest one. With equal ids, each survivor could take the other for the
+   * witness.
    */
   public static VoteRecord recovered(VoteRecord old, List<Member> members, long longestLeaseNanos) {
     int era = eraAfter(old).orElseThrow();
+    boolean hasWitness = members.stream().anyMatch(member -> member.priority() == 0);
+    long version = BOOTSTRAPPED_VERSION + (hasWitness ? old.configuration().id().version() : 0);
     return new VoteRecord(
         new Ballot(Era.firstTerm(era), Optional.empty()),
-        configuration(era, originOf(old, members), members),
+        configuration(era, version, originOf(old, members), members),
         Math.max(old.longestPromiseNanos(), longestLeaseNanos),
         old.incarnation(),
         old.identity());
@@ -66,17 +72,19 @@ public final class Recovery {
    */
   public static VoteRecord recoveredFromInvalid(
       VoteRecord old, List<Member> members, long longestLeaseNanos, int era) {
+    long origin = Configurations.bootstrap(members).origin();
     return new VoteRecord(
         new Ballot(Era.firstTerm(era), Optional.empty()),
-        configuration(era, Configurations.bootstrap(members).origin(), members),
+        configuration(era, BOOTSTRAPPED_VERSION, origin, members),
         longestLeaseNanos,
         FIRST_INCARNATION,
         old.identity());
   }
 
-  private static Configuration configuration(int era, long origin, List<Member> members) {
+  private static Configuration configuration(
+      int era, long version, long origin, List<Member> members) {
     return new Configuration(
-        new ConfigurationId(Era.firstTerm(era), BOOTSTRAPPED_VERSION),
+        new ConfigurationId(Era.firstTerm(era), version),
         origin,
         members.stream().map(Configurations::newcomer).toList());
   }

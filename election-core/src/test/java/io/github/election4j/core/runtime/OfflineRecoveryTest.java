@@ -289,6 +289,26 @@ class OfflineRecoveryTest {
     assertEquals(Set.of(a.withPriority(2), b), membersOf("g"));
   }
 
+  @Test
+  @DisplayName("Survivors that have recorded different witnesses adopt the later configuration")
+  void witnessHasMoved() throws IOException {
+    Member a = Member.of("a", "h:1");
+    Member b = Member.of("b", "h:2");
+
+    Configuration earlier = recoveredFrom(4, List.of(a, b.withPriority(0)), List.of(a, b));
+    Configuration later = recoveredFrom(6, List.of(a.withPriority(0), b), List.of(a, b));
+
+    assertEquals(List.of(a.withPriority(0), b), Configurations.of(later));
+    assertTrue(later.id().compareTo(earlier.id()) > 0, later + " after " + earlier);
+  }
+
+  private Configuration recoveredFrom(long version, List<Member> recorded, List<Member> wanted)
+      throws IOException {
+    spoil(7, Configurations.bootstrap(recorded).withId(new ConfigurationId(7, version)), 0);
+    ElectionRecovery.replaceMembers(directory, wanted, Duration.ZERO);
+    return load("a").configuration();
+  }
+
   private List<Recovered> recoverAll(List<Member> members) {
     return ElectionRecovery.replaceMembersOfGroups(
         directory, Set.of(), members, Duration.ZERO, OptionalInt.empty());
