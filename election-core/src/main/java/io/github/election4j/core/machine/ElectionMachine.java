@@ -117,6 +117,7 @@ public final class ElectionMachine {
         started != input instanceof Input.Started,
         "the member must be started first, and only once, but got the input %s",
         input);
+    duties.promiseForStoppedBeats(nowNanos);
     boolean reportsBeats =
         input instanceof Input.LeaderHeard || input instanceof Input.HeartbeatsAcked;
     if (reportsBeats) {

@@ -140,7 +140,7 @@ final class HandOver {
     boolean active = leading.tenure().isActive(nowNanos);
     if (wanted.isPresent()) {
       state.updateRoleState(leading.with(HandOverProgress.NONE));
-      if (leading.handOver().resignsIfRefused()) {
+      if (leading.handOver().orResign()) {
         onResignRequested(Optional.empty(), nowNanos);
       } else {
         reportOutcome(

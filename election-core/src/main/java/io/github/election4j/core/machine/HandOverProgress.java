@@ -14,14 +14,11 @@ import java.util.TreeSet;
  * successor after another, until a successor campaigns. Immutable.
  *
  * @param wanted the successor of a transfer, or empty for a resignation
- * @param resignsIfRefused whether a resignation was requested while a transfer was pending
+ * @param orResign whether the leader resigns if the transfer is refused, because a resignation was
+ *     requested while the transfer was pending
  */
 record HandOverProgress(
-    Phase phase,
-    Optional<String> wanted,
-    boolean resignsIfRefused,
-    Set<String> tried,
-    long deadlineNanos) {
+    Phase phase, Optional<String> wanted, boolean orResign, Set<String> tried, long deadlineNanos) {
 
   enum Phase {
     /** There is no hand-over. */
@@ -43,7 +40,7 @@ record HandOverProgress(
 
   HandOverProgress catchingUp(Optional<String> successor, long untilNanos) {
     return new HandOverProgress(
-        Phase.SUCCESSOR_CATCHING_UP, successor, resignsIfRefused, tried, untilNanos);
+        Phase.SUCCESSOR_CATCHING_UP, successor, orResign, tried, untilNanos);
   }
 
   HandOverProgress resigningIfRefused() {
@@ -51,15 +48,13 @@ record HandOverProgress(
   }
 
   HandOverProgress endingTasks(long newDeadlineNanos) {
-    return new HandOverProgress(
-        Phase.TASKS_ENDING, wanted, resignsIfRefused, tried, newDeadlineNanos);
+    return new HandOverProgress(Phase.TASKS_ENDING, wanted, orResign, tried, newDeadlineNanos);
   }
 
   HandOverProgress trying(String successor) {
     Set<String> all = new TreeSet<>(tried);
     all.add(successor);
-    return new HandOverProgress(
-        Phase.RELEASED, wanted, resignsIfRefused, Set.copyOf(all), deadlineNanos);
+    return new HandOverProgress(Phase.RELEASED, wanted, orResign, Set.copyOf(all), deadlineNanos);
   }
 
   /**
@@ -69,7 +64,7 @@ record HandOverProgress(
   HandOverProgress refusedBy(String successor) {
     Set<String> rest = new TreeSet<>(tried);
     rest.remove(successor);
-    return new HandOverProgress(phase, wanted, resignsIfRefused, Set.copyOf(rest), deadlineNanos);
+    return new HandOverProgress(phase, wanted, orResign, Set.copyOf(rest), deadlineNanos);
   }
 
   /** Returns the successor that was sent the release, or empty unless exactly one was tried. */

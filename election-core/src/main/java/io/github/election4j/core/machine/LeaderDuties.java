@@ -45,6 +45,9 @@ final class LeaderDuties {
   private final StepDown stepDown;
   private final BootstrapRules bootstrap;
 
+  /** The promise length of the repetitions that the previous step has stopped, or 0. */
+  private long stoppedPromiseNanos;
+
   LeaderDuties(RaftState state, StepDown stepDown, BootstrapRules bootstrap) {
     this.state = state;
     this.stepDown = stepDown;
@@ -304,11 +307,24 @@ final class LeaderDuties {
   void adjustPromise(long nowNanos) {
     if (!isReleased() && state.promiseForHeartbeats() != state.promiseInForceNanos()) {
       state.promiseToSelf(nowNanos);
+      stoppedPromiseNanos = state.promiseInForceNanos();
       state.useTimesOf(state.promiseForHeartbeats());
       state.emit(new Effect.StopRepeating());
       state.updateRoleState(leading().with(leading().progress().dueAt(nowNanos)));
       sendHeartbeats(nowNanos);
     }
+  }
+
+  /**
+   * Renews the leader's promise to itself with the previous length, in the step after {@link
+   * #adjustPromise} has shortened it. Safety: if that step was paused, the transport has gone on
+   * renewing the published lease with the longer promise, and a task may rely on that lease.
+   */
+  void promiseForStoppedBeats(long nowNanos) {
+    if (stoppedPromiseNanos > state.promiseInForceNanos() && state.role() instanceof Leader) {
+      state.promise(state.term(), state.self, nowNanos, stoppedPromiseNanos);
+    }
+    stoppedPromiseNanos = 0;
   }
 
   /** The length of promise that this leader wants from a peer. */

@@ -597,6 +597,9 @@ final class RaftState {
 
   void acceptRelease(Release accepted) {
     promises = promises.released(accepted);
+    // A release lets a successor skip the pre-vote for the very next term only. A candidacy for a
+    // later term could depose a leader that has been elected meanwhile.
+    seenTerm = 0;
     release = Optional.of(accepted);
   }
 

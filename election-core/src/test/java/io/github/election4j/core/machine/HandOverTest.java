@@ -497,4 +497,17 @@ class HandOverTest {
     assertTrue(a.isActive());
     assertEquals(1, a.effects(Effect.HandOverEnded.class).size());
   }
+
+  @Test
+  @DisplayName("A successor that has seen a later term skips the pre-vote only for the next term")
+  void campaignsForNextTermOnly() {
+    MachineDriver a = MachineDriver.following(3, "a", "b", "c");
+    a.step(new Input.PeerReconnected("c"));
+    a.refuse("c", a.lastCall("c", PeerRequest.PreVoteRequest.class), Verdict.TERM_NOT_NEWER, 4);
+
+    a.timeoutNow("b", 3);
+
+    assertEquals(Role.CANDIDATE, a.role());
+    assertEquals(4, a.term());
+  }
 }

@@ -290,6 +290,18 @@ class StretchTest {
     assertEquals(150, reported(a));
   }
 
+  @Test
+  @DisplayName("A leader that pauses while it shortens its promise still owes the longer promise")
+  void promisesForStoppedBeats() {
+    MachineDriver a = stretchedByB();
+    want(a, 0);
+
+    // Until StopRepeating takes effect, beats renew the published lease with the longer promise.
+    a.standStill(CEILING).pass(0);
+
+    assertEquals(CEILING, reported(a));
+  }
+
   private static long reported(MachineDriver a) {
     return a.askVote("c", a.term() + 1).remainingPromiseNanos() / MILLISECOND;
   }

@@ -71,7 +71,11 @@ class SimulationTest {
         // Several inputs follow each pause of a sole initial member.
         "13904::PAUSE+TRANSFER+FALSE_EVIDENCE+MEMBERS",
         // A member with a hung disk counts the pre-vote of a peer whose disk was replaced.
-        "10667"
+        "10667",
+        // Repeated heartbeats renew a long lease while the step that shortens it is paused.
+        "77011465",
+        // A successor has seen a later term than the one that is handed over.
+        "77000178"
       })
   @DisplayName("A simulated cluster violates no invariant in runs that reach rare states")
   void rareStates(String id) {
