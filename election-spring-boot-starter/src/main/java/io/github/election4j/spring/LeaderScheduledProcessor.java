@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Predicate;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -52,8 +51,7 @@ final class LeaderScheduledProcessor
         PriorityOrdered,
         SmartLifecycle,
         ApplicationListener<ApplicationEvent>,
-        ScheduledTaskHolder,
-        MethodJobs.Names {
+        ScheduledTaskHolder {
 
   private static final boolean HAS_TRANSACTIONS =
       ClassUtils.isPresent(
@@ -170,8 +168,7 @@ final class LeaderScheduledProcessor
           earlier.stream()
               .filter(each -> each.method.equals(method))
               .findAny()
-              .orElseGet(
-                  () -> new MethodJobs(owner, method, annotations.getOrDefault(name, 0), this));
+              .orElseGet(() -> new MethodJobs(owner, method, annotations.getOrDefault(name, 0)));
       annotations.merge(name, method.annotations().size(), Integer::sum);
       method.orRefuse(
           () -> {
@@ -225,63 +222,33 @@ final class LeaderScheduledProcessor
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
     if (started && event.getClass().getName().equals(REFRESHED)) {
-      redefine(this::isRefreshable).forEach(this::reschedule);
+      all().stream()
+          .filter(jobs -> isScoped(jobs.beanName) || isRebound(jobs.beanName))
+          .forEach(this::refresh);
     } else if (started && event.getClass().getName().equals(ENVIRONMENT_CHANGED)) {
-      redefine(this::isRebound).forEach(this::reschedule);
+      all().stream().filter(jobs -> isRebound(jobs.beanName)).forEach(this::refresh);
     } else if (event instanceof ApplicationStartedEvent && runner.isDone()) {
       runner.join().findDecorator();
     }
   }
 
-  private boolean isRefreshable(String name) {
-    return beans.containsBean(ScopedProxyUtils.getTargetBeanName(name)) || isRebound(name);
+  private boolean isScoped(String name) {
+    return beans.containsBean(ScopedProxyUtils.getTargetBeanName(name));
   }
 
-  /**
-   * Reads the schedules of some beans again, and returns their methods. No job is registered yet,
-   * because its name may be moving from another of these methods.
-   */
-  private List<MethodJobs> redefine(Predicate<String> beanNames) {
-    List<MethodJobs> methods =
-        all().stream().filter(jobs -> beanNames.test(jobs.beanName)).toList();
-    for (MethodJobs jobs : methods) {
-      try {
-        List<MethodJobs.Job> before = jobs.defined();
-        jobs.method.orRefuse(() -> jobs.define(beans));
-        if (!jobs.defined().equals(before)) {
-          log.info(
-              "The schedule of "
-                  + jobs.method.qualifiedName()
-                  + (jobs.defined().isEmpty() ? " is now disabled." : " has changed."));
-        }
-      } catch (IllegalStateException invalid) {
-        log.error("A refreshed schedule is ignored. " + invalid.getMessage(), invalid);
-      }
-    }
-    return methods;
-  }
-
-  private void reschedule(MethodJobs jobs) {
-    logRefusal(() -> schedule(jobs));
-  }
-
-  @Override
-  public boolean isAboutToBeFreed(String name) {
-    return all().stream().anyMatch(jobs -> jobs.isAboutToClose(name));
-  }
-
-  @Override
-  public void onFreed() {
-    all().stream()
-        .filter(MethodJobs::lacksJob)
-        .forEach(jobs -> logRefusal(() -> jobs.method.orRefuse(jobs::retry)));
-  }
-
-  private void logRefusal(Runnable registration) {
+  private void refresh(MethodJobs jobs) {
     try {
-      registration.run();
-    } catch (IllegalStateException refused) {
-      log.error("A refreshed job is missing. " + refused.getMessage(), refused);
+      List<MethodJobs.Job> before = jobs.defined();
+      jobs.method.orRefuse(() -> jobs.define(beans));
+      if (!jobs.defined().equals(before)) {
+        schedule(jobs);
+        log.info(
+            "The schedule of "
+                + jobs.method.qualifiedName()
+                + (jobs.defined().isEmpty() ? " is now disabled." : " has changed."));
+      }
+    } catch (IllegalStateException invalid) {
+      log.error("A refreshed schedule is ignored. " + invalid.getMessage(), invalid);
     }
   }
 
@@ -294,8 +261,6 @@ final class LeaderScheduledProcessor
       // Also creates a lazy bean.
       jobs.method.orRefuse(() -> jobs.method.invocableOn(beans.getBean(jobs.beanName)));
     }
-    // A refresh is ignored while the context is stopped.
-    redefine(this::isRefreshable);
     started = true;
     all().forEach(this::schedule);
     if (runner.isDone() && pause.isEmpty()) {

@@ -10,10 +10,10 @@ import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledRun;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
@@ -33,29 +33,19 @@ final class MethodJobs {
     }
   }
 
-  /** The job names of all methods. A refresh can move a name from one method to another. */
-  interface Names {
-    /** Whether a method still has a job of that name, but is going to close it. */
-    boolean isAboutToBeFreed(String name);
-
-    void onFreed();
-  }
-
   final String beanName;
   final JobMethod method;
 
   /** The number of annotations on earlier overloads of the method, which share its name. */
   private final int earlier;
 
-  private final Names names;
-
   /** Held by a run. Fair, so that a poller cannot starve another job of its method. */
   private final ReentrantLock running = new ReentrantLock(true);
 
-  /** Guards changes of {@link #registered}. It is never held while a bean is created or called. */
+  /** Guards {@link #registered}. It is never held while a bean is created or called. */
   private final ReentrantLock changing = new ReentrantLock();
 
-  private final Map<Job, Registration> registered = new ConcurrentHashMap<>();
+  private final Map<Job, Registration> registered = new HashMap<>();
 
   /** The jobs that the attributes define at present. */
   private volatile List<Job> defined = List.of();
@@ -65,8 +55,7 @@ final class MethodJobs {
 
   private volatile boolean outdated;
 
-  MethodJobs(String beanName, JobMethod method, int earlier, Names names) {
-    this.names = names;
+  MethodJobs(String beanName, JobMethod method, int earlier) {
     this.beanName = beanName;
     this.method = method;
     this.earlier = earlier;
@@ -100,25 +89,8 @@ final class MethodJobs {
   /** Registers the defined jobs, or with an empty runner none, when no run is under way. */
   void runWith(Optional<JobRunner> wanted) {
     runner = wanted;
-    retry();
-  }
-
-  void retry() {
     outdated = true;
     updateIfIdle();
-  }
-
-  boolean lacksJob() {
-    return !registered.keySet().containsAll(wanted());
-  }
-
-  boolean isAboutToClose(String name) {
-    return registered.keySet().stream()
-        .anyMatch(job -> job.name().equals(name) && !wanted().contains(job));
-  }
-
-  private List<Job> wanted() {
-    return runner.isPresent() ? defined : List.of();
   }
 
   /** Unlike {@link #runWith}, this interrupts the run under way. */
@@ -139,37 +111,22 @@ final class MethodJobs {
   }
 
   private void update() {
-    outdated = false;
-    if (closeUnwanted()) {
-      names.onFreed();
-    }
-    runner.ifPresent(this::registerWanted);
-  }
-
-  private boolean closeUnwanted() {
     changing.lock();
     try {
-      List<Job> unwanted =
-          registered.keySet().stream().filter(job -> !wanted().contains(job)).toList();
-      for (Job job : unwanted) {
-        // Removed last, so that a method that waits for the name finds it free.
-        requireNonNull(registered.get(job)).close();
-        registered.remove(job);
-      }
-      return !unwanted.isEmpty();
-    } finally {
-      changing.unlock();
-    }
-  }
-
-  private void registerWanted(JobRunner own) {
-    changing.lock();
-    try {
-      for (Job job : wanted()) {
-        if (!registered.containsKey(job) && !names.isAboutToBeFreed(job.name())) {
-          registered.put(
-              job, own.election().schedule(job.name(), job.schedule(), run -> run(own, job, run)));
+      outdated = false;
+      Optional<JobRunner> present = runner;
+      List<Job> wanted = present.isPresent() ? defined : List.of();
+      for (Job job : List.copyOf(registered.keySet())) {
+        if (!wanted.contains(job)) {
+          requireNonNull(registered.remove(job)).close();
         }
+      }
+      for (Job job : wanted) {
+        JobRunner own = present.orElseThrow();
+        registered.computeIfAbsent(
+            job,
+            absent ->
+                own.election().schedule(job.name(), job.schedule(), run -> run(own, job, run)));
       }
     } finally {
       changing.unlock();

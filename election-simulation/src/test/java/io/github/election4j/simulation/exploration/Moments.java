@@ -64,6 +64,7 @@ final class Moments {
           "promiseNanos",
           "promiseInForceNanos",
           "wantedPromiseNanos",
+          "stoppedPromiseNanos",
           "latestPromiseNanos",
           "longestPromiseNanos",
           "beforeRestartLengthNanos",
