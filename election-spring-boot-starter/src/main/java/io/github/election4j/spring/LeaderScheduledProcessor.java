@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -164,11 +165,12 @@ final class LeaderScheduledProcessor
     Map<String, Integer> annotations = new HashMap<>();
     for (JobMethod method : methodsOf(type)) {
       String name = method.method().getName();
+      int before = annotations.getOrDefault(name, 0);
       MethodJobs jobs =
           earlier.stream()
               .filter(each -> each.method.equals(method))
               .findAny()
-              .orElseGet(() -> new MethodJobs(owner, method, annotations.getOrDefault(name, 0)));
+              .orElseGet(() -> new MethodJobs(owner, method, before, this::all));
       annotations.merge(name, method.annotations().size(), Integer::sum);
       method.orRefuse(
           () -> {
@@ -222,26 +224,30 @@ final class LeaderScheduledProcessor
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
     if (started && event.getClass().getName().equals(REFRESHED)) {
-      all().stream()
-          .filter(jobs -> isScoped(jobs.beanName) || isRebound(jobs.beanName))
-          .forEach(this::refresh);
+      refresh(this::isRefreshable);
     } else if (started && event.getClass().getName().equals(ENVIRONMENT_CHANGED)) {
-      all().stream().filter(jobs -> isRebound(jobs.beanName)).forEach(this::refresh);
+      refresh(this::isRebound);
     } else if (event instanceof ApplicationStartedEvent && runner.isDone()) {
       runner.join().findDecorator();
     }
   }
 
-  private boolean isScoped(String name) {
-    return beans.containsBean(ScopedProxyUtils.getTargetBeanName(name));
+  private boolean isRefreshable(String name) {
+    return beans.containsBean(ScopedProxyUtils.getTargetBeanName(name)) || isRebound(name);
   }
 
-  private void refresh(MethodJobs jobs) {
+  /** Reads all schedules before it registers a job, whose name may come from another method. */
+  private void refresh(Predicate<String> beanNames) {
+    List<MethodJobs> methods = all().stream().filter(it -> beanNames.test(it.beanName)).toList();
+    methods.forEach(this::redefine);
+    methods.forEach(jobs -> MethodJobs.logRefusal(() -> schedule(jobs)));
+  }
+
+  private void redefine(MethodJobs jobs) {
     try {
       List<MethodJobs.Job> before = jobs.defined();
       jobs.method.orRefuse(() -> jobs.define(beans));
       if (!jobs.defined().equals(before)) {
-        schedule(jobs);
         log.info(
             "The schedule of "
                 + jobs.method.qualifiedName()
@@ -261,6 +267,8 @@ final class LeaderScheduledProcessor
       // Also creates a lazy bean.
       jobs.method.orRefuse(() -> jobs.method.invocableOn(beans.getBean(jobs.beanName)));
     }
+    // A refresh is ignored while the context is stopped.
+    all().stream().filter(jobs -> isRefreshable(jobs.beanName)).forEach(this::redefine);
     started = true;
     all().forEach(this::schedule);
     if (runner.isDone() && pause.isEmpty()) {

@@ -10,11 +10,13 @@ import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledRun;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 
@@ -39,13 +41,19 @@ final class MethodJobs {
   /** The number of annotations on earlier overloads of the method, which share its name. */
   private final int earlier;
 
+  /**
+   * The jobs of all methods. A refresh can move a name from one method to another. The new job then
+   * waits until the old job is closed, which may have to wait for a run.
+   */
+  private final Supplier<List<MethodJobs>> all;
+
   /** Held by a run. Fair, so that a poller cannot starve another job of its method. */
   private final ReentrantLock running = new ReentrantLock(true);
 
-  /** Guards {@link #registered}. It is never held while a bean is created or called. */
+  /** Guards changes of {@link #registered}. It is never held while a bean is created or called. */
   private final ReentrantLock changing = new ReentrantLock();
 
-  private final Map<Job, Registration> registered = new HashMap<>();
+  private final Map<Job, Registration> registered = new ConcurrentHashMap<>();
 
   /** The jobs that the attributes define at present. */
   private volatile List<Job> defined = List.of();
@@ -55,10 +63,11 @@ final class MethodJobs {
 
   private volatile boolean outdated;
 
-  MethodJobs(String beanName, JobMethod method, int earlier) {
+  MethodJobs(String beanName, JobMethod method, int earlier, Supplier<List<MethodJobs>> all) {
     this.beanName = beanName;
     this.method = method;
     this.earlier = earlier;
+    this.all = all;
   }
 
   List<Job> defined() {
@@ -111,6 +120,7 @@ final class MethodJobs {
   }
 
   private void update() {
+    boolean hasFreedName = false;
     changing.lock();
     try {
       outdated = false;
@@ -118,18 +128,48 @@ final class MethodJobs {
       List<Job> wanted = present.isPresent() ? defined : List.of();
       for (Job job : List.copyOf(registered.keySet())) {
         if (!wanted.contains(job)) {
-          requireNonNull(registered.remove(job)).close();
+          // Removed after the close, so that another method never takes the name too early.
+          requireNonNull(registered.get(job)).close();
+          registered.remove(job);
+          hasFreedName = true;
         }
       }
       for (Job job : wanted) {
         JobRunner own = present.orElseThrow();
-        registered.computeIfAbsent(
-            job,
-            absent ->
-                own.election().schedule(job.name(), job.schedule(), run -> run(own, job, run)));
+        if (!registered.containsKey(job) && all.get().stream().noneMatch(it -> it.willFree(job))) {
+          registered.put(
+              job, own.election().schedule(job.name(), job.schedule(), run -> run(own, job, run)));
+        }
       }
     } finally {
       changing.unlock();
+      if (hasFreedName) {
+        all.get().forEach(MethodJobs::registerMissing);
+      }
+    }
+  }
+
+  /**
+   * Whether this method still has a job with the name of {@code next}, but no longer defines it.
+   */
+  private boolean willFree(Job next) {
+    return registered.keySet().stream()
+        .anyMatch(job -> job.name().equals(next.name()) && !defined.contains(job));
+  }
+
+  private void registerMissing() {
+    if (!registered.keySet().containsAll(defined)) {
+      outdated = true;
+      logRefusal(() -> method.orRefuse(this::updateIfIdle));
+    }
+  }
+
+  static void logRefusal(Runnable registration) {
+    try {
+      registration.run();
+    } catch (IllegalStateException refused) {
+      LogFactory.getLog(LeaderScheduledProcessor.class)
+          .error("A refreshed job is missing. " + refused.getMessage(), refused);
     }
   }
 

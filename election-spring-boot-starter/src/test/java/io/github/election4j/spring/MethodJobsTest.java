@@ -34,8 +34,7 @@ class MethodJobsTest {
   void changeDuringUpdate() {
     DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
     MethodJobs jobs =
-        new MethodJobs(
-            "poller", JobMethod.allOf(Poller.class).getFirst(), 0, new LeaderScheduledProcessor());
+        new MethodJobs("poller", JobMethod.allOf(Poller.class).getFirst(), 0, List::of);
     jobs.define(beans);
     List<String> calls = new ArrayList<>();
     InvocationHandler schedule =
