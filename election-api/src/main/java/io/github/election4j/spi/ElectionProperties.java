@@ -311,10 +311,10 @@ public final class ElectionProperties {
   private static String adviceToAdd(PropertySource properties, Member self) {
     List<String> groups = properties.values("group");
     String priority = properties.value("priority").filter(it -> it.matches("\\d{1,7}")).orElse("1");
-    AdvisedCommands commands = new AdvisedCommands(groups.stream().findFirst().orElse("default"));
-    String advice = commands.adviceToAdd(self.withPriority(Integer.parseInt(priority)));
     boolean many = groups.size() > 1 || properties.has("groups");
-    return many ? AdvisedCommands.forManyGroups(advice) : advice;
+    AdvisedCommands one = new AdvisedCommands(groups.stream().findFirst().orElse("default"));
+    return (many ? AdvisedCommands.MANY_GROUPS : one)
+        .adviceToAdd(self.withPriority(Integer.parseInt(priority)));
   }
 
   private static Optional<ElectionBuilder> discovering(

@@ -11,11 +11,18 @@ import java.util.List;
 
 /**
  * Builds the {@code election members} commands that messages of the library and of the command
- * advise for one group. An operator copies such a command, and an omitted option can do harm
- * without an error: without {@code --priority}, {@code members add} lets a witness lead, and
- * without {@code --group} it changes the group {@code default}.
+ * advise. An operator copies such a command, and an omitted option can do harm without an error:
+ * without {@code --priority}, {@code members add} lets a witness lead, and without {@code --group}
+ * it changes the group {@code default}.
  */
 public record AdvisedCommands(String group) {
+
+  /**
+   * The commands for a line that stands for several groups. Such a line may stand only for groups
+   * whose texts with these commands are equal, or the command would give them another group's role.
+   * No group has an empty name.
+   */
+  public static final AdvisedCommands MANY_GROUPS = new AdvisedCommands("");
 
   /**
    * The leader can change before the operator runs a command, so the operator fills in the leader.
@@ -37,12 +44,15 @@ public record AdvisedCommands(String group) {
    * options of a joining member need not show the role that the operator intends.
    */
   public String adviceToAdd(Member member) {
-    return "To add it (as a voter with priority 1, unless you give --priority or --observer), run on the leader's machine: %s"
+    return "To add it (as a voter with priority 1, unless the command has --priority or --observer), run on the leader's machine: %s"
         .formatted(add(member));
   }
 
+  /** For many groups, a priority above 0 is left out, because it normally differs between them. */
   public String replace(Member member) {
-    return members("replace " + member.id() + " " + entry(member) + role(member));
+    boolean isRank = group.isEmpty() && member.priority() > 0;
+    String role = role(isRank ? member.withPriority(Member.DEFAULT_PRIORITY) : member);
+    return members("replace " + member.id() + " " + entry(member) + role);
   }
 
   public String move(Member member) {
@@ -53,31 +63,15 @@ public record AdvisedCommands(String group) {
     return members("set " + String.join(" ", wanted.stream().map(this::entry).toList()));
   }
 
-  /** Rewrites the commands in one group's message for a line that stands for many groups. */
-  public static String forManyGroups(String text) {
-    String many = text.replaceAll("( --group \\S+|(?<!FILE))" + LEADER, " --groups FILE" + LEADER);
-    return many.equals(text) ? text : many + " (list only these groups in FILE)";
-  }
-
-  /**
-   * As {@link #forManyGroups}, but without a priority above 0, for groups in which that priority
-   * may differ. With {@code --groups}, the command then assigns the priorities itself.
-   */
-  public static String withoutRank(String text) {
-    return forManyGroups(text).replaceAll(" --priority [1-9]\\d*(?=( --observer)? --groups )", "");
-  }
-
-  /** Returns the line for two groups, which keeps a priority that both messages advise. */
-  public static String merge(String one, String other) {
-    return forManyGroups(one).equals(forManyGroups(other)) ? forManyGroups(one) : withoutRank(one);
-  }
-
   private String members(String words) {
-    return "election members " + words + groupOption() + LEADER;
+    String command = "election members " + words + groupOption() + LEADER;
+    return group.isEmpty()
+        ? command + " (list only the affected groups in FILE; their priorities are spread again)"
+        : command;
   }
 
   public String groupOption() {
-    return group.equals("default") ? "" : " --group " + group;
+    return group.isEmpty() ? " --groups FILE" : group.equals("default") ? "" : " --group " + group;
   }
 
   private static String role(Member member) {

@@ -56,21 +56,19 @@ class AdvisedCommandsTest {
   }
 
   @Test
-  @DisplayName("A line for many groups names --groups, and keeps a role that all its groups share")
+  @DisplayName("A command for many groups names --groups, and says that it spreads the priorities")
   void manyGroups() {
-    String rest = " --groups FILE" + LEADER + " (list only these groups in FILE)";
-    Member five = W.withPriority(5).asObserver();
-    String same = AdvisedCommands.merge(plain.add(five), orders.add(five));
+    AdvisedCommands many = AdvisedCommands.MANY_GROUPS;
+    String rest =
+        " --groups FILE"
+            + LEADER
+            + " (list only the affected groups in FILE; their priorities are spread again)";
 
-    assertEquals("election members add w=h:1 --priority 5 --observer" + rest, same);
-    assertEquals(same, AdvisedCommands.merge(same, orders.add(five)));
     assertEquals(
-        "election members add w=h:1 --observer" + rest,
-        AdvisedCommands.merge(same, orders.add(five.withPriority(2))));
+        "election members add w=h:1 --priority 5 --observer" + rest,
+        many.add(W.withPriority(5).asObserver()));
     assertEquals(
-        "election members replace w w=h:1 --priority 0" + rest,
-        AdvisedCommands.withoutRank(orders.replace(W.withPriority(0))));
-    String other = "restart it with --priority 2, only itself in --member, and the same --group g";
-    assertEquals(other, AdvisedCommands.withoutRank(other));
+        "election members replace w w=h:1 --priority 0" + rest, many.replace(W.withPriority(0)));
+    assertEquals("election members replace w w=h:1" + rest, many.replace(W.withPriority(3)));
   }
 }

@@ -47,12 +47,19 @@ record ClusterReport(
 
   private static final int MAX_ROUNDS = 3;
 
+  /** An era is a range of 2^40 terms, and only a recovery begins a new era. */
+  private static final int ERA_BITS = 40;
+
   ClusterReport(String group, List<MemberAnswer> answers) {
     this(new AdvisedCommands(group), answers, Map.of(), Optional.empty());
   }
 
   ClusterReport withPodNames(Map<String, String> names) {
     return new ClusterReport(commands, answers, names, splitBrain);
+  }
+
+  ClusterReport forManyGroups() {
+    return new ClusterReport(AdvisedCommands.MANY_GROUPS, answers, podNames, splitBrain);
   }
 
   /** Sends one or more requests to a member, and returns the result. */
@@ -123,9 +130,14 @@ record ClusterReport(
     List<Long> terms = later.confirmed().map(one -> one.claim().term()).toList();
     List<String> leaders =
         confirmed().filter(one -> terms.contains(one.claim().term())).map(this::nameOf).toList();
+    String cause =
+        terms.stream().map(term -> term >> ERA_BITS).distinct().count() > 1
+            ? "Their terms are of different eras, so members of the old cluster have returned after"
+                + " election recover"
+            : "The members were probably first started with different lists";
     String message =
-        "Separate clusters: the leaders %s are each confirmed by a majority of their own voters. The members were probably first started with different lists; see 'Two leaders work at once' in the manual's troubleshooting.md"
-            .formatted(String.join(", ", leaders));
+        "Separate clusters: the leaders %s are each confirmed by a majority of their own voters. %s; see 'Two leaders work at once' in the manual's troubleshooting.md"
+            .formatted(String.join(", ", leaders), cause);
     Optional<String> found = leaders.size() > 1 ? Optional.of(message) : Optional.empty();
     return new ClusterReport(commands, answers, podNames, found);
   }
@@ -393,7 +405,7 @@ record ClusterReport(
   }
 
   String toJson() {
-    return VoterCheck.addCautions(json(), splitBrain.stream().toList()).toString();
+    return VoterCheck.addCautions(json(), List.of(), splitBrain.stream().toList()).toString();
   }
 
   Json json() {

@@ -8,7 +8,6 @@ import io.github.election4j.Member;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Table;
 import io.github.election4j.cli.operator.ClusterReport.Query;
-import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,8 +33,10 @@ final class GroupsReport {
    * fill the heap.
    */
   private record Group(
-      Optional<Leader> leader,
-      Map<Member, Column> columns,
+      Optional<Leader> leader, Map<Member, Column> columns, Messages own, Messages ofMany) {}
+
+  /** The messages of one group. Those for one group and for many differ only in their commands. */
+  private record Messages(
       List<String> missing,
       List<String> cautions,
       List<String> reservations,
@@ -96,6 +97,12 @@ final class GroupsReport {
     return new Group(
         leader.map(claim -> new Leader(claim.sender().id(), claim.term())),
         columns,
+        messages(report, given, all),
+        messages(report.forManyGroups(), given, all));
+  }
+
+  private static Messages messages(ClusterReport report, List<Member> given, boolean all) {
+    return new Messages(
         all ? VoterCheck.missing(report, given) : List.of(),
         all ? VoterCheck.cautions(report) : report.splitBrain().stream().toList(),
         VoterCheck.reservations(report),
@@ -104,7 +111,7 @@ final class GroupsReport {
 
   boolean isHealthy() {
     return groups.values().stream()
-        .allMatch(group -> group.leader().isPresent() && group.missing().isEmpty());
+        .allMatch(group -> group.leader().isPresent() && group.own().missing().isEmpty());
   }
 
   private long count(Member member, Column column) {
@@ -126,12 +133,14 @@ final class GroupsReport {
           count(member, Column.NO_ANSWER));
     }
     String text = table + "\n" + Table.fit(conclusion()) + "\n";
-    text += VoterCheck.cautionLines(merged(Group::memberCautions));
+    text += VoterCheck.cautionLines(merged(Messages::memberCautions));
     return all
         ? text
             + VoterCheck.verdict(
-                merged(Group::missing), merged(Group::cautions), merged(Group::reservations))
-        : (text + VoterCheck.cautionLines(merged(Group::cautions))).stripTrailing();
+                merged(Messages::missing),
+                merged(Messages::cautions),
+                merged(Messages::reservations))
+        : (text + VoterCheck.cautionLines(merged(Messages::cautions))).stripTrailing();
   }
 
   private String conclusion() {
@@ -156,18 +165,19 @@ final class GroupsReport {
   }
 
   /**
-   * Merges the messages of different groups that differ at most in the options of an advised
-   * command. Returns one line per distinct message, prefixed with the affected groups.
+   * Returns one line per distinct message, prefixed with the affected groups. A line that only one
+   * group has advises a command for that group.
    */
-  private List<String> merged(Function<Group, List<String>> sentences) {
+  private List<String> merged(Function<Messages, List<String>> kind) {
     Map<String, List<String>> groupsBySentence = new LinkedHashMap<>();
     Map<String, String> shown = new HashMap<>();
     groups.forEach(
         (name, group) -> {
-          for (String sentence : sentences.apply(group)) {
-            String ofMany = AdvisedCommands.withoutRank(sentence);
-            groupsBySentence.computeIfAbsent(ofMany, unused -> new ArrayList<>()).add(name);
-            shown.merge(ofMany, sentence, AdvisedCommands::merge);
+          List<String> ofMany = kind.apply(group.ofMany());
+          for (int i = 0; i < ofMany.size(); i++) {
+            String sentence = ofMany.get(i);
+            groupsBySentence.computeIfAbsent(sentence, unused -> new ArrayList<>()).add(name);
+            shown.merge(sentence, kind.apply(group.own()).get(i), (one, other) -> sentence);
           }
         });
     List<String> lines = new ArrayList<>();
@@ -197,9 +207,11 @@ final class GroupsReport {
   private Json json(String name, Group group) {
     Json json = new Json().put("group", name).put("leader", group.leader().map(Leader::id));
     group.leader().ifPresent(leader -> json.put("term", leader.term()));
+    Messages own = group.own();
     return all
-        ? VoterCheck.addCautions(json.put("missing", group.missing()), group.memberCautions())
-        : VoterCheck.addCautions(json, group.cautions());
+        ? VoterCheck.addCautions(
+            json.put("missing", own.missing()), own.memberCautions(), own.cautions())
+        : VoterCheck.addCautions(json, List.of(), own.cautions());
   }
 
   private Json json(Member member) {

@@ -30,7 +30,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 public final class HealthSubcommand extends Subcommand {
 
@@ -81,7 +80,12 @@ public final class HealthSubcommand extends Subcommand {
     return verdict.healthy() ? EXIT_DONE : EXIT_NOT_DONE;
   }
 
-  private record Verdict(boolean healthy, String text) {}
+  /** {@code textOfMany} differs from {@code text} only in the command that it advises, if any. */
+  private record Verdict(boolean healthy, String text, String textOfMany) {
+    Verdict(boolean healthy, String text) {
+      this(healthy, text, text);
+    }
+  }
 
   /**
    * The conditions that a probe checks in addition to liveness: that the member has a known leader,
@@ -126,8 +130,14 @@ public final class HealthSubcommand extends Subcommand {
       return new Verdict(
           true, "%s: '%s' in each of %d groups".formatted(word, member.id(), groups.size()));
     }
-    Stream<String> texts = failing.stream().map(it -> requireNonNull(verdicts.get(it)).text());
-    String text = texts.reduce(AdvisedCommands::merge).orElseThrow();
+    List<Verdict> failed = failing.stream().map(it -> requireNonNull(verdicts.get(it))).toList();
+    Verdict first = failed.getFirst();
+    String text = failed.size() == 1 ? first.text() : first.textOfMany();
+    // One command for groups with different advice would change the member's role in some of them.
+    if (!text.equals(first.text())
+        && failed.stream().map(Verdict::textOfMany).distinct().count() > 1) {
+      text = "not ready: '%s' has no vote in some groups; see status --all".formatted(member.id());
+    }
     return new Verdict(false, text + "; " + GroupsReport.where(failing, groups.size()));
   }
 
@@ -141,8 +151,9 @@ public final class HealthSubcommand extends Subcommand {
           true, "stalled: " + diagnose(answer, client, start).orElseGet(() -> describe(answer)));
     }
     if (ready && answer.hasLostVote()) {
-      String why = answer.describeLostVote(new AdvisedCommands(client.group()));
-      return new Verdict(false, "not ready: '%s' %s".formatted(member.id(), why));
+      String who = "not ready: '%s' ".formatted(member.id());
+      String own = who + answer.describeLostVote(new AdvisedCommands(client.group()));
+      return new Verdict(false, own, who + answer.describeLostVote(AdvisedCommands.MANY_GROUPS));
     }
     if (ready && answer.status().filter(HealthSubcommand::awaitsConfiguration).isPresent()) {
       return new Verdict(

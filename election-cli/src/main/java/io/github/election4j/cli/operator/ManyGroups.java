@@ -15,7 +15,6 @@ import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.operator.Client.Answer;
 import io.github.election4j.cli.operator.MembersChange.Batch;
 import io.github.election4j.cli.operator.MembersEdit.Verb;
-import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import java.util.ArrayList;
@@ -30,7 +29,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Lists or changes the members of many groups. {@link Client#inEach} limits how many groups are
@@ -240,7 +238,8 @@ final class ManyGroups {
 
   /**
    * Prints the failures, combining the groups that have the same outcome and the same leader into
-   * one message. Each message shows the error details for only the first of those groups.
+   * one message. Each message shows the error details for only the first of those groups, so a
+   * command in it changes only that group.
    */
   private void printFailures(Map<String, Answer> failed) {
     Map<List<Object>, List<Map.Entry<String, Answer>>> alike = new LinkedHashMap<>();
@@ -251,14 +250,13 @@ final class ManyGroups {
     for (List<Map.Entry<String, Answer>> entries : alike.values()) {
       List<String> names = entries.stream().limit(NAMED_GROUPS).map(Map.Entry::getKey).toList();
       int more = entries.size() - names.size();
-      Stream<String> details = entries.stream().map(entry -> entry.getValue().detail());
       terminal.printMessage(
           Table.fit(
               "election members: %s%s: %s"
                   .formatted(
                       String.join(", ", names),
                       more == 0 ? "" : " and %d more".formatted(more),
-                      details.reduce(AdvisedCommands::merge).orElseThrow()),
+                      entries.getFirst().getValue().detail()),
               2));
     }
   }

@@ -7,6 +7,7 @@ package io.github.election4j.cli.operator;
 import io.github.election4j.Member;
 import io.github.election4j.cli.console.Arguments;
 import io.github.election4j.cli.console.ClusterOptions;
+import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Table;
@@ -99,15 +100,14 @@ public final class StatusSubcommand extends Subcommand {
       return report.leader().isPresent() ? EXIT_DONE : EXIT_NOT_DONE;
     }
     List<String> missing = VoterCheck.missing(report, client.members());
+    List<String> cautions = VoterCheck.cautions(report);
+    Json json = report.json().put("missing", missing);
     terminal.print(
         arguments.has("json")
-            ? VoterCheck.addCautions(report.json().put("missing", missing), report.memberCautions())
-                .toString()
+            ? VoterCheck.addCautions(json, report.memberCautions(), cautions).toString()
             : report.toText()
                 + "\n"
-                + VoterCheck.verdict(
-                    missing, VoterCheck.cautions(report), VoterCheck.reservations(report)));
-
+                + VoterCheck.verdict(missing, cautions, VoterCheck.reservations(report)));
     return missing.isEmpty() ? EXIT_DONE : EXIT_NOT_DONE;
   }
 

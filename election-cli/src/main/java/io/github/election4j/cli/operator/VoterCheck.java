@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The check that {@code status --all} applies to one group. The check passes if there is one
@@ -190,8 +191,9 @@ final class VoterCheck {
     return cautions;
   }
 
-  /** Adds warnings to the JSON object of one group. */
-  static Json addCautions(Json group, List<String> cautions) {
+  /** Adds the warnings of the members and of the check to the JSON object of one group. */
+  static Json addCautions(Json group, List<String> ofMembers, List<String> ofCheck) {
+    List<String> cautions = Stream.concat(ofMembers.stream(), ofCheck.stream()).toList();
     return cautions.isEmpty() ? group : group.put("cautions", cautions);
   }
 

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("election status with more than one leader")
 class SeparateClustersTest {
@@ -83,6 +85,19 @@ class SeparateClustersTest {
     MemberAnswer b = Answers.soleLeader("b", 5);
 
     assertWording("status: separate clusters", survey(List.of(a, a), List.of(b, b)).conclusion());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1099511627777, true", "1099511627775, false"})
+  @DisplayName("A recovery is named as the cause only if the leaders' terms are of different eras")
+  void differentEras(long term, boolean isRecovered) throws Exception {
+    MemberAnswer a = Answers.soleLeader("a", 4);
+    MemberAnswer b = Answers.soleLeader("b", term);
+
+    String conclusion = survey(List.of(a, a), List.of(b, b)).conclusion();
+
+    assertEquals(isRecovered, conclusion.contains("after election recover"), conclusion);
+    assertEquals(!isRecovered, conclusion.contains("different lists"), conclusion);
   }
 
   @Test

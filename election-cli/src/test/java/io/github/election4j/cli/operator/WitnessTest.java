@@ -48,6 +48,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The members are {@code a}, {@code b} and the witness {@code w}, in groups other than default. */
 @DisplayName("The command's warnings and advice for a witness")
@@ -284,6 +286,57 @@ class WitnessTest {
         "it advises",
         () -> run(probe).toString().contains(" --priority 0 --groups FILE "),
         () -> run(probe));
+  }
+
+  @Test
+  @DisplayName("The advice for a witness of only some groups keeps its role in each group")
+  void witnessOfOneGroup() {
+    groups = List.of("orders", "stock", "users");
+    bootstrap();
+    String promote =
+        "members add %s --priority 2 --group stock --group users".formatted(entry("w"));
+    assertEquals(0, run(promote + memberOptions()).status());
+    stop("w");
+    join("w", "new");
+
+    String probe = "health --ready --member " + entry("w") + groupOptions();
+    Await.until(
+        "all groups have found the new disk",
+        () ->
+            ask("status --all").output().matches("(?s)(.*'w' has no vote){2}.*")
+                && ask("status --all")
+                    .output()
+                    .contains("in 2 of 3 groups (stock, users): 'w' has no vote"),
+        () -> ask("status --all"));
+
+    List<String> lines =
+        ask("status --all")
+            .output()
+            .lines()
+            .filter(line -> line.contains("'w' has no vote"))
+            .toList();
+    assertTrue(
+        lines.getFirst().contains(entry("w") + " --priority 0 --group orders "), lines::toString);
+    assertTrue(lines.getLast().contains(entry("w") + " --groups FILE "), lines::toString);
+    assertTrue(lines.getLast().contains("priorities are spread again"), lines::toString);
+    String probed = run(probe).toString();
+    assertTrue(probed.contains("see status --all") && !probed.contains("members replace"), probed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  @DisplayName("status --all --json has the caution that only one member may lead")
+  void cautionInJson(int count) {
+    groups = List.of("orders", "stock").subList(0, count);
+    bootstrap();
+    assertFalse(ask("status --all --json").output().contains("may lead"));
+
+    assertEquals(0, ask("members add " + entry("b") + " --priority 0").status());
+
+    Await.until(
+        "the JSON warns",
+        () -> ask("status --all --json").output().contains("\"only 'a' may lead"),
+        () -> ask("status --all --json"));
   }
 
   @Test

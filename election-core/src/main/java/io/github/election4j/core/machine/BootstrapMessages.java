@@ -61,9 +61,10 @@ public final class BootstrapMessages {
   /** Returns the warning for a founder that has found an existing cluster and waits to be added. */
   static String waitsToJoin(
       AdvisedCommands commands, Member self, String peer, String evidence, boolean hasOtherDisk) {
-    // Without --priority, members replace keeps the stored priority, which may be newer than the
-    // priority in the options. So the advice includes --priority only for a witness.
-    Member old = self.withPriority(Math.min(self.priority(), Member.DEFAULT_PRIORITY));
+    // The stored role may be newer than the options. Without --priority, members replace keeps the
+    // stored priority, and without --observer it refuses to replace an observer. So the advice
+    // takes the role from the options only for a witness.
+    Member old = Member.of(self.id(), self.address()).withPriority(Math.min(self.priority(), 1));
     String advice =
         "If no leader contacts it, run on the leader's machine '%s' if it has lost its disk, or '%s' if its address has changed. Otherwise it is a new member. %s"
             .formatted(commands.replace(old), commands.move(self), commands.adviceToAdd(self));

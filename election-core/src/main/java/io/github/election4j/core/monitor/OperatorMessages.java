@@ -126,7 +126,7 @@ public final class OperatorMessages {
     AdvisedCommands commands = new AdvisedCommands(plan.settings().group());
     String recovery =
         plan.seams().storage() instanceof Storage.Directory where
-            ? ". If a majority of the stored members is permanently lost, follow 'election recover --help': stop all members, and run on one survivor: election recover --state %s --members %s%s --yes-i-understand-this-can-split-the-cluster. Then restore witnesses and observers with members add"
+            ? ". If a majority of the stored members is permanently lost, follow 'election recover --help': stop all members, and run on one survivor: election recover --state %s --members %s%s --yes-i-understand-this-can-split-the-cluster (then restore observers with members add)"
                 .formatted(
                     PlainText.argument(where.directory().toString()),
                     PlainText.argument(format(given, ",")),
@@ -159,7 +159,7 @@ public final class OperatorMessages {
 
   static String witnessMayLead(AdvisedCommands commands, Member self) {
     return "This member was started with priority 0, but the cluster's configuration lets it lead. If it lacks your program, no work runs while it leads. If it is meant to lead, remove the priority 0 from its options. To make it a witness, give it withPriority(0) in updateMembers and in any supplier of syncMembers, or run on the leader's machine: %s"
-        .formatted(commands.add(self));
+        .formatted(commands.add(Member.of(self.id(), self.address()).withPriority(0)));
   }
 
   static String joiner(AdvisedCommands commands, Member self) {

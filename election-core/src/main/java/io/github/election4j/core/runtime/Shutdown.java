@@ -201,9 +201,10 @@ final class Shutdown {
                   begun.join().timeout().toMillis(),
                   String.join(", ", left),
                   queued
-                      ? "The close waited for other elections. Raise closeTimeout (--grace)."
+                      ? "The close waited for other elections. Raise closeTimeout (with a program,"
+                          + " --grace)."
                       : "Make tasks and listeners return sooner, check the disk if the vote store"
-                          + " is listed, or raise closeTimeout (--grace)."));
+                          + " is listed, or raise closeTimeout (with a program, --grace)."));
     } finally {
       warningLock.unlock();
     }

@@ -68,14 +68,14 @@ class ManyGroupsLogTest {
 
   @Test
   @DisplayName(
-      "A witness that syncMembers lets lead in many groups warns in a few lines, which name"
-          + " --groups")
+      "A witness that syncMembers lets lead in many groups warns in a few lines, whose commands"
+          + " change only the group that they were built for")
   void promotedWitness() throws Exception {
     List<String> lines = linesUntilCount("was started with priority 0");
 
     assertTrue(lines.size() < GROUPS / 10, lines::toString);
     assertTrue(lines.getFirst().contains(" --priority 0 --group g"), lines::toString);
-    assertTrue(lines.getLast().contains(" --priority 0 --groups FILE --member"), lines::toString);
+    assertTrue(lines.getLast().contains(" --priority 0 --group g"), lines::toString);
   }
 
   /**
