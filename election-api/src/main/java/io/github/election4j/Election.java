@@ -69,8 +69,8 @@ import java.util.function.Supplier;
  * start more throws {@link ElectionException}. An instance counts toward the limit until it is
  * closed and its threads have ended.
  *
- * <p><b>Null.</b> No argument may be null. The methods that are not deprecated reject a null
- * argument with a {@link NullPointerException} that names the parameter. No method returns null.
+ * <p><b>Null.</b> No argument may be null. A null argument is rejected with a {@link
+ * NullPointerException} that names the parameter. No method returns null.
  *
  * <p><b>Once the member has stopped,</b> through {@link #close()} or a failure ({@link
  * Role#FAILED}), {@link #isLeader()} is false, {@link #leader()} is empty, and {@link #status()}
@@ -891,6 +891,7 @@ public interface Election extends AutoCloseable {
    */
   @Deprecated
   default Registration follow(Supplier<? extends Collection<Member>> members, Duration every) {
-    return syncMembers(() -> List.copyOf(members.get()), every);
+    Objects.requireNonNull(members, "members");
+    return syncMembers(() -> List.copyOf(members.get()), Objects.requireNonNull(every, "every"));
   }
 }

@@ -611,8 +611,8 @@ public final class ElectionBuilder {
    * </ul>
    *
    * <p>For example, a heartbeat interval of 125 ms is 2.5 times that of {@code LOCAL}. Setting only
-   * that interval therefore shortens the lease duration from 1 s to 375 ms. {@link #settings()}
-   * returns the resulting values.
+   * that interval therefore shortens the lease duration from 1 s to 375 ms, and the member warns of
+   * that. {@link #settings()} returns the resulting values.
    *
    * @param times the timing, for example {@link ElectionSettings.Timing#SHARED}
    * @return this builder
@@ -940,6 +940,7 @@ public final class ElectionBuilder {
     Optional<ElectionEngine> chosen = engine.or(() -> providers.engine(faults));
     Optional<Described> described = describe(providers, faults);
     faults.throwIfAny();
+    times.warnIfLeaseIsCut();
     ElectionPlan plan = described.orElseThrow().plan();
     StartOptions options =
         StartOptions.DEFAULTS

@@ -9,6 +9,7 @@ import io.github.election4j.ElectionSettings.Timing;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +43,8 @@ final class TimingChoice {
    * 30 s.
    */
   private static final Duration JOB_GRACE = Duration.ofSeconds(15);
+
+  private static final AtomicBoolean WARNED = new AtomicBoolean();
 
   /**
    * The base timing. Each value that the user has not set is computed by scaling its base value.
@@ -144,6 +147,21 @@ final class TimingChoice {
       return STEADY.minElectionTimeout();
     }
     return isScaled() ? lease.orElseGet(() -> scale().of(baseLease)) : baseLease;
+  }
+
+  /**
+   * Warns if the heartbeat interval alone has cut the lease below its default, as even the default
+   * interval does. The elections of a process share their settings, so a process warns once.
+   */
+  void warnIfLeaseIsCut() {
+    boolean isAlone = Stream.of(minElectionTimeout, rpcTimeout, lease).allMatch(Optional::isEmpty);
+    boolean isCut = isScaled() && lease().compareTo(STEADY.minElectionTimeout()) < 0;
+    if (isAlone && !baseIsGiven && isCut && !WARNED.getAndSet(true)) {
+      String warning =
+          "The heartbeat setting has cut the lease duration from 1 s to %s, so shorter pauses interrupt jobs. To keep the lease, also set lease to 1s, or remove the heartbeat setting."
+              .formatted(Faults.show(lease()));
+      System.getLogger("io.github.election4j").log(System.Logger.Level.WARNING, warning);
+    }
   }
 
   /**

@@ -105,12 +105,10 @@ public final class Timetable {
   public void add(JobState job, Now now) {
     jobs.put(job.name, job);
     replication.onNeeded();
-    tenure.ifPresent(
-        own -> {
-          own.plan(job, now);
-          // A run of a closed job may still own the name. The new job decides when it is stuck.
-          openNames.ownerOf(job.name).filter(own.runs::contains).ifPresent(own::watch);
-        });
+    tenure.ifPresent(own -> own.plan(job, now));
+    // A run of a closed job may still own the name. The new job decides when that run is stuck.
+    Optional<StartedRun> earlier = openNames.ownerOf(job.name);
+    tenure.ifPresent(own -> earlier.filter(own.runs::contains).ifPresent(own::watch));
   }
 
   private Optional<JobState> find(String name) {

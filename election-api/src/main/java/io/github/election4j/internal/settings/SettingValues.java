@@ -142,7 +142,7 @@ public final class SettingValues {
         return fraction;
       }
     }
-    throw new IllegalArgumentException("a fraction from 0 to below 1, such as 0.1");
+    throw new IllegalArgumentException("a fraction such as 0.1 (for the drift, below 0.5)");
   }
 
   public static Duration durationOrZero(String text) {

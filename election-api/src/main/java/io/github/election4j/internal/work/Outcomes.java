@@ -105,10 +105,7 @@ final class Outcomes {
     if (run.outcome(thrown, /* mayRepeat= */ false) == Outcome.INTERRUPTED) {
       return Optional.of(onCutShort(run, job, thrown, ""));
     }
-    if (tracked) {
-      setFailing(job, run.term(), thrown);
-    }
-    thrown.ifPresent(failure -> onFailure(run, job, failure));
+    onFinished(run, job, thrown, tracked);
     return Optional.empty();
   }
 
@@ -118,16 +115,24 @@ final class Outcomes {
     Optional<String> job = Optional.of(started.name());
     // The lack of a thread is logged as a failure, even if the run will be repeated.
     if (outcome != Outcome.INTERRUPTED || run.lacksThread) {
-      setFailing(job, run.term(), thrown);
-      // Checked after setFailing(), so that either this thread or forgetJob() removes the failure.
-      if (run.isCancelled()) {
-        failedJobs.remove(job);
-      }
-      thrown.ifPresent(failure -> onFailure(run, job, failure));
+      onFinished(run, job, thrown, true);
     } else {
       thrown.filter(Error.class::isInstance).ifPresent(error -> onFailure(run, job, error));
       onCutShort(run, job, thrown, ". " + started.describeRepetition());
     }
+  }
+
+  private void onFinished(
+      Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
+    if (tracked) {
+      setFailing(job, run.term(), thrown);
+      // Checked after setFailing(), so that either this thread or forgetJob() removes the failure
+      // of a job whose registration is closed.
+      if (run.isCancelled()) {
+        failedJobs.remove(job);
+      }
+    }
+    thrown.ifPresent(failure -> onFailure(run, job, failure));
   }
 
   void onScheduleFailed(String name, long term, Throwable thrown, Duration delay) {

@@ -76,6 +76,9 @@ public final class DrawSubcommand extends Subcommand {
         picture.writeTo(target.get(), arguments.has("svg"));
       } else {
         picture.write(arguments.has("svg"), text -> terminal.print(text.stripTrailing()));
+        if (!terminal.isRead()) {
+          throw new IOException("standard output could not be written");
+        }
       }
       return EXIT_DONE;
     } catch (IOException failed) {

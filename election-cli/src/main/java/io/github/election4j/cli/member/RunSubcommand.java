@@ -205,7 +205,7 @@ public final class RunSubcommand extends Subcommand {
       }
       if (!onRecord.isEmpty() && onRecord.stream().noneMatch(members::containsKey)) {
         terminal.printMessage(
-            "election run: warning: state directory '%s' has no record of %s, only of %s. A new group starts at term 1; if the name is mistyped, stop this member and remove the group with election retire"
+            "election run: warning: state directory '%s' has no record of %s, only of %s. A new group starts at term 1, unless --first-term-from-clock is set; if the name is mistyped, stop this member and remove the group with election retire"
                 .formatted(
                     state,
                     GroupNames.some(List.copyOf(members.keySet())),

@@ -76,7 +76,7 @@ public final class RecoverSubcommand extends Subcommand {
     }
     if (!arguments.has(CONSENT)) {
       throw new UsageException(
-          "--%s is missing, so nothing was changed. Recover only if the majority is permanently lost: if it comes back, there will be two leaders"
+          "--%s is missing, so nothing was changed. Recover only if the majority is permanently lost: if it comes back, there can be two leaders"
               .formatted(CONSENT));
     }
     try {

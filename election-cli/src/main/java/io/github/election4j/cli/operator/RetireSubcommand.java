@@ -94,7 +94,7 @@ public final class RetireSubcommand extends Subcommand {
     terminal.print(
         retired.isEmpty()
             ? "No group was retired"
-            : "Retired %s. Do the same on every other member. If a name is used again, its terms start again at 1, and a resource that remembers the highest fencing token refuses the new leader"
+            : "Retired %s. Do the same on every other member. If a name is used again without --first-term-from-clock, its terms start again at 1, and a resource that remembers the highest fencing token refuses the new leader"
                 .formatted(GroupNames.some(retired)));
     return EXIT_DONE;
   }

@@ -13,6 +13,7 @@ import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.testkit.Commands;
 import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,6 +125,19 @@ class DrawSubcommandTest {
     Files.writeString(other, line, StandardCharsets.UTF_16LE);
     assertEquals(1, run(good.toString(), other.toString()));
     assertWording("draw: UTF-16", text(messages));
+  }
+
+  @Test
+  @DisplayName("election draw fails with a message if its output cannot be written")
+  void outputFails() throws Exception {
+    Path log = write("a.log", new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text());
+    OutputStream closed = OutputStream.nullOutputStream();
+    closed.close();
+    CommandLine commandLine =
+        new CommandLine(List.of(new DrawSubcommand()), new Terminal(closed, messages), Map.of());
+
+    assertEquals(1, Commands.run(commandLine, List.of("draw", log.toString())));
+    assertTrue(text(messages).contains("could not be written"), text(messages));
   }
 
   private Path write(String name, String text) throws Exception {

@@ -68,7 +68,7 @@ public final class EventDispatcher implements EventSink {
   private boolean needsOwnThread(ElectionObserverProvider provider) {
     try {
       return provider.needsOwnThread();
-    } catch (RuntimeException | LinkageError failure) {
+    } catch (Exception | LinkageError failure) {
       log.warning(
           "Monitoring plug-in " + provider.getClass().getName() + " failed in needsOwnThread()",
           failure);

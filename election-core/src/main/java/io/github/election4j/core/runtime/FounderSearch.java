@@ -14,8 +14,10 @@ import io.github.election4j.core.machine.SlowRestart;
 import io.github.election4j.core.monitor.OperatorMessages;
 import io.github.election4j.core.platform.Deadline;
 import io.github.election4j.spi.ElectionPlan.ExpectedMembers;
+import io.github.election4j.wire.ConfigurationMember;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds the founders of a cluster that was given only their number, until this member belongs to a
@@ -66,15 +68,21 @@ final class FounderSearch implements Discovery.Purpose {
     try {
       List<Member> found = Discovery.sorted(expected.supplier());
       List<Fault> faults = MembershipRules.faults(found, 1);
-      report(
-          faults.isEmpty()
-              ? OperatorMessages.founders(parts.settings().group(), self, expected.count(), found)
-              : "The discovered members are invalid: " + faults);
+      report(faults.isEmpty() ? describe(found) : "The discovered members are invalid: " + faults);
       return faults.isEmpty() && found.size() >= expected.count() ? found : List.of();
     } catch (RuntimeException | Error failure) {
       report("Discovery of the initial members failed: " + failure.getMessage());
       return List.of();
     }
+  }
+
+  private String describe(List<Member> found) {
+    List<ConfigurationMember> founders =
+        found.stream().limit(expected.count()).map(Configurations::newcomer).toList();
+    Optional<String> tooLarge = parts.driver().settings().messageLimit().fault(founders);
+    return tooLarge.isPresent()
+        ? "No cluster can form, because " + tooLarge.get() + "."
+        : OperatorMessages.founders(parts.settings().group(), self, expected.count(), found);
   }
 
   /**

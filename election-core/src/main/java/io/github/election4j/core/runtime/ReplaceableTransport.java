@@ -81,7 +81,10 @@ sealed class ReplaceableTransport implements NonBlockingTransport {
         next.close();
         return;
       }
-      current = new Current(next, adapt(next), counters());
+      // The socket provider owns its counters, so the new transport may report the old counts too.
+      Map<String, Long> earlier = counters();
+      next.counters().forEach((name, count) -> earlier.merge(name, -count, Long::sum));
+      current = new Current(next, adapt(next), earlier);
       serve(handler);
     } finally {
       lock.unlock();

@@ -148,7 +148,7 @@ final class SharedDirectory {
     VoteSlots open = open();
     if (!open.memberId().equals(memberId)) {
       throw new IOException(
-          "state directory '%s' belongs to member '%s' of group '%s', but this is member '%s' of group '%s'; give each member its own state directory"
+          "state directory '%s' belongs to member '%s' of group '%s', but this is member '%s' of group '%s'; correct the id, or give each member its own state directory. Deleting the directory is safe only if it was created by a start that had a wrong id and failed"
               .formatted(
                   directory, open.memberId(), open.groups().iterator().next(), memberId, group));
     }

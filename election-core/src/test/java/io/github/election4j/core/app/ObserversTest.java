@@ -25,6 +25,7 @@ import io.github.election4j.spi.Observation.Happened;
 import io.github.election4j.spi.Observation.LeftOut;
 import io.github.election4j.spi.Observation.WriteEnded;
 import io.github.election4j.testkit.Await;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,6 +90,34 @@ class ObserversTest {
             .<ElectionObserverProvider>map(each -> new Provider(each, ownThread))
             .toList(),
         ELECTION);
+  }
+
+  @Test
+  @DisplayName("A plug-in whose needsOwnThread() throws a checked exception still observes")
+  void checkedException() {
+    ElectionObserverProvider sneaky =
+        new ElectionObserverProvider() {
+          @Override
+          public ElectionObserver observe(Election election) {
+            return observed;
+          }
+
+          @Override
+          public boolean needsOwnThread() {
+            return ObserversTest.<RuntimeException>rethrow(new IOException("for the test"));
+          }
+        };
+
+    observers.startObservers(List.of(sneaky), ELECTION);
+
+    observers.observe(write(1));
+    awaitLast(write(1));
+  }
+
+  /** Throws a checked exception without declaring it, as Kotlin does. */
+  @SuppressWarnings("unchecked")
+  private static <T extends Exception> boolean rethrow(Exception thrown) throws T {
+    throw (T) thrown;
   }
 
   private void tell(ElectionEvent event) {

@@ -58,6 +58,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only a test with the tag real-time has running peers, and so depends on a lease. */
@@ -285,6 +286,24 @@ class CustomTransportTest {
         .rehearse(false)
         .transport(direct)
         .start();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"31, 31 members needs", "3, has found"})
+  @DisplayName("The health of discovered members says if their list does not fit")
+  void tooManyDiscovered(int count, String detail) {
+    List<Member> found =
+        withObservers(30).stream().map(each -> Member.of(each.id(), each.address())).toList();
+    try (Election election =
+        Election.builder("a")
+            .expectMembers(count, () -> found)
+            .member(SELF.id(), SELF.address())
+            .volatileVotes()
+            .rehearse(false)
+            .transport(direct)
+            .start()) {
+      Await.until(detail, () -> election.health().detail().contains(detail), election::health);
+    }
   }
 
   @Test

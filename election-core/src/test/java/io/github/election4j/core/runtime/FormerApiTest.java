@@ -5,6 +5,7 @@
 package io.github.election4j.core.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
@@ -162,6 +163,7 @@ class FormerApiTest {
       election.once(leadership -> term.complete(leadership.term()));
       assertEquals(term.get(20, TimeUnit.SECONDS), election.status().term());
       election.follow(() -> ALONE, Duration.ofHours(1)).close();
+      assertThrows(NullPointerException.class, () -> election.follow(null, Duration.ofHours(1)));
       assertEquals(ALONE, election.updateMembers(ALONE, PATIENCE));
       ElectionStatus status = election.status();
       assertTrue(status.tenure().active());

@@ -23,7 +23,9 @@ import io.github.election4j.Schedule;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -301,6 +303,22 @@ class InMemoryClusterTest {
 
       cluster.crash(leader);
       assertEquals(List.of(false), handOvers);
+    }
+  }
+
+  @Test
+  @DisplayName("awaitLeader() needs only a majority of the members that remain after a change")
+  void afterShrinking() throws Exception {
+    try (InMemoryCluster cluster = Clusters.calm(5)) {
+      Leader leader = Clusters.agreed(cluster);
+      Election leading = cluster.member(leader.id());
+      List<Member> members = new ArrayList<>(leading.status().members());
+      members.sort(Comparator.comparing(member -> !member.id().equals(leader.id())));
+
+      leading.updateMembers(members.subList(0, 3), PATIENCE);
+      members.subList(2, 5).forEach(member -> cluster.stop(member.id()));
+
+      assertEquals(leader, cluster.awaitLeader(PATIENCE));
     }
   }
 }

@@ -158,6 +158,8 @@ final class RetiredVotesTest {
     assertEquals(List.of(), FileVoteStore.groupsOnRecord(directory));
     IOException refused =
         assertThrows(IOException.class, () -> FileVoteStore.open(directory, "g", "b"));
+    assertTrue(
+        refused.getMessage().matches(".*correct the id.*safe only if.*"), refused::getMessage);
     assertTrue(refused.getMessage().contains("belongs to member 'a'"), refused::getMessage);
     try (FileVoteStore store = FileVoteStore.open(directory, "g", "a")) {
       assertEquals(Optional.empty(), store.load());

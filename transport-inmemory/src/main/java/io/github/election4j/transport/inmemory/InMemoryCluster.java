@@ -234,8 +234,7 @@ public final class InMemoryCluster implements AutoCloseable {
   /**
    * Waits until exactly one running member is the active leader, has been answered by a majority
    * since it was elected, and is recognized as the leader by enough running members. Their number
-   * must exceed half the number of initial members, and members that have joined later count too.
-   * Blocks.
+   * must exceed half of the initial members, or of the current members if those are fewer. Blocks.
    *
    * @param timeout the maximum time to wait
    * @return the leader; {@code member(leader.id())} is its {@link Election}
@@ -382,7 +381,7 @@ public final class InMemoryCluster implements AutoCloseable {
     }
     Optional<Leader> leader = active.getFirst().leader();
     return leader
-        .filter(this::isNamedByMajority)
+        .filter(named -> isNamedByMajority(named, active.getFirst().status().members().size()))
         .filter(named -> hasRenewed(active.getFirst()) && active.getFirst().isLeader());
   }
 
@@ -393,13 +392,13 @@ public final class InMemoryCluster implements AutoCloseable {
         || status.members().stream().filter(Member::voter).count() == 1;
   }
 
-  private boolean isNamedByMajority(Leader leader) {
+  private boolean isNamedByMajority(Leader leader, int members) {
     long naming =
         running.values().stream()
             .flatMap(member -> member.leader().stream())
             .filter(named -> named.id().equals(leader.id()) && named.term() == leader.term())
             .count();
-    return naming > founders.size() / 2;
+    return naming > Math.min(founders.size(), members) / 2;
   }
 
   private String views() {

@@ -19,6 +19,7 @@ import io.github.election4j.transport.socket.io.Clock;
 import io.github.election4j.transport.socket.io.Deadline;
 import io.github.election4j.transport.socket.limit.Limit;
 import io.github.election4j.transport.socket.limit.Rejections;
+import io.github.election4j.transport.socket.log.Log;
 import io.github.election4j.transport.socket.operator.LeaderSearch;
 import io.github.election4j.transport.socket.operator.OperatorCall;
 import io.github.election4j.transport.socket.wiring.PortRegistry;
@@ -27,6 +28,7 @@ import io.github.election4j.transport.socket.wiring.TransportOptions;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -114,8 +116,7 @@ public final class SocketTransport implements TransportProvider {
   }
 
   /**
-   * Resolves the addresses in parallel. The lookups get one second, but run on virtual threads, so
-   * CPU-bound virtual threads can delay the result.
+   * Resolves the addresses in parallel. The lookups get one second.
    *
    * @param addresses the addresses of all members; not null
    * @return for each address the network addresses and port that it currently resolves to; an empty
@@ -309,8 +310,6 @@ public final class SocketTransport implements TransportProvider {
   /**
    * Finds the active leader of replicas. As {@link #findLeader(String, Collection, Duration)}, and
    * a DNS name or a list of pods is looked up again each second. The JVM's address cache applies.
-   * If a name or a pod has both IPv4 and IPv6 addresses, only the IPv4 addresses are asked. If such
-   * replicas use IPv6, pass a list of their addresses instead.
    *
    * @param group the name of the cluster; not null
    * @param replicas the same {@code NAME:PORT} or list that the replicas are configured with; not
@@ -503,7 +502,7 @@ public final class SocketTransport implements TransportProvider {
      *
      * <p><b>Keep both pauses at half a second or less.</b> An initial member that has lost its disk
      * waits only a limited time for a call from its cluster, and may then form a second cluster, so
-     * that two leaders are active.
+     * that two leaders are active. A longer pause is logged as a warning.
      *
      * <p>For up to the shortest pause after a failure, a call fails immediately; a later call makes
      * its own attempt. If several elections share a port and attempts to connect to an address fail
@@ -523,6 +522,12 @@ public final class SocketTransport implements TransportProvider {
                 .formatted(
                     TimeUnit.MILLISECONDS.convert(shortest),
                     TimeUnit.MILLISECONDS.convert(longest)));
+      }
+      if (longest.compareTo(Duration.ofMillis(500)) > 0) {
+        Log.SHARED.add(
+            Level.WARNING,
+            "reconnectPause is above 500 ms, so an initial member that has lost its disk can form a"
+                + " second cluster. Keep it at 500 ms or less.");
       }
       Timeouts usual = options.timeouts();
       options =

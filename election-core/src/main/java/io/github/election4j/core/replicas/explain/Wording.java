@@ -268,12 +268,12 @@ public final class Wording {
       case Risk.UnlistedMember at ->
           new Caution(
               Caution.Kind.UNLISTED_MEMBER,
-              "The member %s has been missing from %s for longer than replica-staleness. That is harmless if its process has ended. Otherwise the replica list is wrong, or that member belongs to another application and will leave."
+              "The member %s has been missing from %s for longer than replica-staleness. That is harmless if its process has ended. Otherwise the replica list is wrong, or that member belongs to another application and normally leaves."
                   .formatted(at.address(), list));
       case Risk.UnlistedByLeader at ->
           new Caution(
               Caution.Kind.UNLISTED_MEMBER,
-              "This replica has been missing from the replica list of its leader, %s, for longer than replica-staleness. Either that list is wrong, or the leader belongs to another application and this replica will leave the cluster."
+              "This replica has been missing from the replica list of its leader, %s, for longer than replica-staleness. Either that list is wrong, or the leader belongs to another application and this replica normally leaves the cluster."
                   .formatted(at.address()));
       case Risk.SecondCluster at ->
           new Caution(

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -62,12 +63,14 @@ final class SystemResolver implements Resolver {
   /** Looks all names up concurrently, so that a slow one does not use up the time of the others. */
   @Override
   public List<List<InetSocketAddress>> resolveAll(List<Address> addresses, Deadline deadline) {
+    // Not a virtual thread, which would wait while the application's virtual threads compute.
+    Executor onNewThread = task -> threads.newThread(task).start();
     List<CompletableFuture<List<InetSocketAddress>>> lookups = new ArrayList<>();
     for (Address address : addresses) {
       lookups.add(
           CompletableFuture.supplyAsync(
               () -> Resolver.super.resolveAll(List.of(address), deadline).getFirst(),
-              address.literal().isPresent() ? Runnable::run : Thread::startVirtualThread));
+              address.literal().isPresent() ? Runnable::run : onNewThread));
     }
     return lookups.stream().map(CompletableFuture::join).toList();
   }

@@ -114,8 +114,10 @@ public final class LeaderSearch {
         throw new InterruptedException();
       }
       try {
-        List<Member> all =
-            Stream.concat(known.stream(), list.members().stream()).distinct().toList();
+        // Replicas behind a dual-stack name listen on one address family, which may be either.
+        Stream<List<Member>> lists =
+            Stream.of(known, list.members(), list.preferringIpv6().members());
+        List<Member> all = lists.flatMap(List::stream).distinct().toList();
         lookupOutcome = "the list is empty";
         if (all.size() > known.size()) {
           members = all;

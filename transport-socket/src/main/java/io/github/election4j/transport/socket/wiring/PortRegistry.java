@@ -193,8 +193,8 @@ public final class PortRegistry {
         ? ("address %s is in use by another process, or this process may not bind it (%s); check"
                 + " whether this member is already running, or choose another port")
             .formatted(address, failed.getMessage())
-        : ("cannot listen on %s: not an address of this machine (%s); correct the member's address,"
-                + " or set the option bind, for example to 0.0.0.0:%s")
+        : ("cannot listen on %s: not an address of this machine (%s); correct the member's id or"
+                + " address, or set the option bind, for example to 0.0.0.0:%s")
             .formatted(address, failed.getMessage(), address.port());
   }
 
