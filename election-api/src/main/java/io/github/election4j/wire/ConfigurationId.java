@@ -14,7 +14,7 @@ package io.github.election4j.wire;
  *     the configuration with its own term. The term is 0 in {@link #NONE} and {@link #FIRST}, and a
  *     recovery sets a term in which no member has led
  * @param version a number that a leader increases with each change that it makes to the members. A
- *     recovery resets the version to 2
+ *     recovery resets the version to 2, or raises it by 2 if the new members include a witness
  * @since 0.1
  */
 public record ConfigurationId(long term, long version) implements Comparable<ConfigurationId> {

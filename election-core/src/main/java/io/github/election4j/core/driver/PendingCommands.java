@@ -9,7 +9,6 @@ import io.github.election4j.core.machine.Input;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -19,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 final class PendingCommands {
 
   /** The commands whose input the state machine has not processed yet. */
-  private final Map<Input, Command<?>> submitted = new IdentityHashMap<>(1);
+  private final IdentityHashMap<Input, Command<?>> submitted = new IdentityHashMap<>(1);
 
   private final List<Command<?>> commands = new ArrayList<>();
 

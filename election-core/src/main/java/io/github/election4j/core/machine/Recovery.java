@@ -46,16 +46,16 @@ public final class Recovery {
    *
    * <p>The witnesses in {@code members} may come from {@code old}, and then differ between
    * survivors. So a configuration with a witness has a version above that of {@code old}, and the
-   * survivors adopt the latest one. With equal ids, each survivor could take the other for the
-   * witness.
+   * survivors adopt the one with the highest version. With equal ids, each survivor could take the
+   * other for the witness.
    */
   public static VoteRecord recovered(VoteRecord old, List<Member> members, long longestLeaseNanos) {
     int era = eraAfter(old).orElseThrow();
     boolean hasWitness = members.stream().anyMatch(member -> member.priority() == 0);
-    long version = BOOTSTRAPPED_VERSION + (hasWitness ? old.configuration().id().version() : 0);
+    long oldVersion = hasWitness ? old.configuration().id().version() : 0;
     return new VoteRecord(
         new Ballot(Era.firstTerm(era), Optional.empty()),
-        configuration(era, version, originOf(old, members), members),
+        configuration(era, oldVersion, originOf(old, members), members),
         Math.max(old.longestPromiseNanos(), longestLeaseNanos),
         old.incarnation(),
         old.identity());
@@ -72,19 +72,18 @@ public final class Recovery {
    */
   public static VoteRecord recoveredFromInvalid(
       VoteRecord old, List<Member> members, long longestLeaseNanos, int era) {
-    long origin = Configurations.bootstrap(members).origin();
     return new VoteRecord(
         new Ballot(Era.firstTerm(era), Optional.empty()),
-        configuration(era, BOOTSTRAPPED_VERSION, origin, members),
+        configuration(era, 0, Configurations.bootstrap(members).origin(), members),
         longestLeaseNanos,
         FIRST_INCARNATION,
         old.identity());
   }
 
   private static Configuration configuration(
-      int era, long version, long origin, List<Member> members) {
+      int era, long above, long origin, List<Member> members) {
     return new Configuration(
-        new ConfigurationId(Era.firstTerm(era), version),
+        new ConfigurationId(Era.firstTerm(era), above + BOOTSTRAPPED_VERSION),
         origin,
         members.stream().map(Configurations::newcomer).toList());
   }

@@ -58,7 +58,9 @@ final class BlockingDriver {
     CompletableFuture<T> outcome = driver.ask(outcomeType, command);
     CompletableFuture<?> over = CompletableFuture.anyOf(outcome, driver.ended());
     over.whenComplete((result, failure) -> view.notifyWatchers());
-    awaitView(any -> over.isDone(), deadline).orElseThrow(TimeoutException::new);
+    if (awaitView(any -> over.isDone(), deadline).isEmpty()) {
+      throw new TimeoutException();
+    }
     if (!outcome.isDone()) {
       throw endedException();
     }
