@@ -136,7 +136,8 @@ public final class HealthSubcommand extends Subcommand {
     // One command for groups with different advice would change the member's role in some of them.
     if (!text.equals(first.text())
         && failed.stream().map(Verdict::textOfMany).distinct().count() > 1) {
-      text = "not ready: '%s' has no vote in some groups; see status --all".formatted(member.id());
+      text =
+          "not ready: '%s' has no vote (for the remedies, see status --all)".formatted(member.id());
     }
     return new Verdict(false, text + "; " + GroupsReport.where(failing, groups.size()));
   }
