@@ -17,13 +17,19 @@ package io.github.election4j;
  */
 public enum Activation {
   /**
-   * The new leader does not become active while a member that voted for it is still committed to
-   * another member's lease. This is the default. Within one cluster, at most one member is active
-   * at any instant, as long as all members use this mode and the rate of every clock is within the
-   * configured drift. {@link ElectionBuilder#replicas(String)}, {@link
-   * ElectionBuilder#volatileVotes()} and {@link ElectionBuilder#refusedMeansDead} state further
-   * conditions. Initial members that have lost their state directories can form a second cluster,
-   * and a mistaken {@linkplain ElectionRecovery recovery} can split a cluster.
+   * At most one member of a cluster is active at a time. This is the default. The new leader does
+   * not become active while a member that voted for it is still committed to another member's
+   * lease. The guarantee has these conditions:
+   *
+   * <ul>
+   *   <li>All members use this mode, and the rate of every clock is within the configured drift.
+   *   <li>The members form one cluster. Initial members that have lost their state directories can
+   *       form a second cluster, and a mistaken {@linkplain ElectionRecovery recovery} can split a
+   *       cluster.
+   *   <li>The conditions of {@link ElectionBuilder#replicas(String)}, {@link
+   *       ElectionBuilder#volatileVotes()} and {@link ElectionBuilder#refusedMeansDead} hold, if
+   *       you use them.
+   * </ul>
    *
    * <p>After a crash, the new leader waits for up to the previous leader's lease duration, which
    * may have been {@linkplain ElectionBuilder#stretchUpTo(java.time.Duration) stretched}. After a

@@ -193,52 +193,33 @@ public interface Election extends AutoCloseable {
    * election.schedule("cleanup", Schedule.every(Duration.ofMinutes(10)), run -> cleanUp(run.term()));
    * }
    *
+   * <p><b>A tick normally starts exactly once, even when the leader changes,</b> because its run
+   * starts only after a majority of the voters has recorded that tick. {@link #jobs()} returns
+   * these records.
+   *
    * <ul>
-   *   <li>Different jobs run on different threads, so a job that blocks does not delay the others.
-   *       For CPU-bound jobs, set {@link ElectionBuilder#platformThreads()}.
-   *   <li>Runs under the same name never overlap on a member, even after the job was closed and
-   *       registered again.
-   *   <li>If a tick passes while no leader is active, or while the previous run is still in
-   *       progress, the job runs late. Several missed ticks result in a single run. A new job does
-   *       not run ticks from before this call, unless it uses {@link Schedule#atLeastOnceWithin}.
-   *       The manual describes new jobs and changed schedules in {@code jobs.md}.
-   *   <li>A hand-over waits for the runs in progress. Meanwhile, this member keeps running the jobs
-   *       that are known to be short, and leaves the ticks of the other jobs to the next leader.
-   *       Runs are interrupted after nine tenths of the {@linkplain ElectionBuilder#taskGrace task
-   *       grace period}, which defaults to 15 s for scheduled jobs.
-   *   <li>If the lease is lost, or if a replica hands over because another leader may be active,
-   *       the run is interrupted immediately. A run that ignores an interrupt can overlap the next
-   *       leader's runs: see {@link ScheduledRun#isValid()}.
-   *   <li>The next leader logs a warning if the job's record shows that the latest run was
-   *       interrupted or has not reported its end, as after a crash. That leader repeats the run
-   *       only if the schedule uses {@link Schedule#atLeastOnceWithin}.
-   *   <li>If a run {@linkplain ScheduledJob#run fails}, the exception is logged at ERROR and
-   *       counted in {@link #tasks()}, and the schedule continues. If the function that computes
-   *       the ticks throws after the job has been registered, that function is called again after a
-   *       delay.
-   *   <li>The leader considers a run <em>stuck</em> once it has been running for at least 20 s, for
-   *       longer than the job's period, and for five times as long as the longest finished run that
-   *       the leader knows of. The leader then logs one warning, and reports the run in the detail
-   *       of {@link #health()}, but stays live and ready.
+   *   <li>Runs under the same name never overlap on a member. Different jobs run on different
+   *       threads; for CPU-bound jobs, set {@link ElectionBuilder#platformThreads()}.
+   *   <li>If a tick passes while no leader is active, or while the previous run is in progress, the
+   *       job runs late. Several missed ticks result in a single run.
+   *   <li>If a run {@linkplain ScheduledJob#run fails}, the exception is logged and counted in
+   *       {@link #tasks()}, and the schedule continues.
+   *   <li>A hand-over waits for the runs in progress. It interrupts them after nine tenths of the
+   *       {@linkplain ElectionBuilder#taskGrace grace period}, which is 15 s by default.
+   *   <li>If the lease is lost, the run is interrupted immediately. A run that ignores an interrupt
+   *       can overlap the next leader's runs: see {@link ScheduledRun#isValid()}.
+   *   <li>The next leader warns of a run that was interrupted or lost in a crash. It repeats the
+   *       run only if the schedule uses {@link Schedule#atLeastOnceWithin}.
    * </ul>
    *
-   * <p>The members keep an in-memory record of each job, and {@link #jobs()} returns these records.
-   * The run of a tick starts only after a majority of the voters has recorded that tick. A change
-   * of leader therefore normally neither loses a tick nor starts it twice, apart from the
-   * repetitions of {@code atLeastOnceWithin}. The manual lists the exceptions in {@code jobs.md},
-   * such as a clock that is set back, or a custom transport that cannot carry the records.
-   *
-   * <p>If a majority of the voters restarts at the same time, the next leader can skip the missed
-   * ticks. It logs a warning if it still finds the job's record, but not if all records are lost,
-   * as after a restart of all replicas. Use {@link ScheduledRun#scheduledTime()} as an idempotency
-   * key if a duplicate run would do harm even after a restart of all members. Members with a state
-   * directory also save their records in the background, so that a finished run is normally
-   * remembered after such a restart.
+   * <p><b>Special cases.</b> A tick can be skipped or repeated if a majority of the voters restarts
+   * at the same time, or if a clock is set back. If a duplicate run would do harm, use {@link
+   * ScheduledRun#scheduledTime()} as an idempotency key. The manual's {@code jobs.md} lists all
+   * exceptions, and describes stuck runs, new jobs and changed schedules.
    *
    * @param name identifies the job in the log and in {@link #health()}; 1 to 256 characters, not
-   *     blank, and unique among the jobs scheduled on this {@code Election}, which can have up to
-   *     10,000 scheduled jobs. A transport with a low limit on the message size can require a
-   *     shorter name
+   *     blank, and unique among the up to 10,000 jobs of this {@code Election}. A transport with
+   *     small messages can require a shorter name
    * @param schedule when the job runs
    * @param job the code to execute in each run
    * @return the registration. Closing the registration cancels the schedule on this member and
@@ -315,40 +296,34 @@ public interface Election extends AutoCloseable {
    * }, OnFailure.retry());
    * }
    *
-   * <p><b>During a hand-over,</b> this method starts no new job, and the next leader waits for the
-   * running jobs. A job that is still running is interrupted after nine tenths of the {@linkplain
-   * ElectionBuilder#taskGrace task grace period}, so choose a grace period that is well above the
-   * duration of your longest job. A job can call {@link Leadership#isHandingOver()} to find out
-   * that it should finish soon. If the job runs inside a task, the task's interrupt is deferred in
-   * the same way. <b>If the lease is lost,</b> even during a hand-over, the job is interrupted
-   * immediately. The same applies if a replica hands over because another leader may be active. A
-   * job that ignores an interrupt can overlap the next leader's work, so pass {@link
-   * Leadership#term()} to the store as a fencing token.
+   * <p><b>During a hand-over, no new job starts, and the next leader waits for the running
+   * jobs.</b> The library interrupts a job:
    *
-   * <p>A job counts as <em>interrupted</em> if the library has interrupted its thread, or if it
-   * ends after the lease has ended. So does a job that has presumably stopped early: one to which
-   * {@link Leadership#isValid()} returned false or {@link Leadership#remaining()} returned zero, or
-   * one that throws {@link InterruptedException} during a hand-over. An interrupted job is not a
-   * failure. It is logged, counted in {@link #runsCutShort()} and reported to the caller with a
-   * {@link JobCutShortException}, and no member repeats it. An {@link Error} is a failure even in
-   * an interrupted job. {@link #isLeader()} also returns false during a hand-over, but a job that
-   * stops for that reason counts as finished. If another thread closes the registration of an
-   * enclosing task, the job is interrupted immediately, so close the {@code Election} before the
-   * registration.
+   * <ul>
+   *   <li>in a hand-over, after nine tenths of the {@linkplain ElectionBuilder#taskGrace task grace
+   *       period}, so choose a period well above your longest job. An enclosing task is interrupted
+   *       no earlier. {@link Leadership#isHandingOver()} tells a job to finish soon;
+   *   <li>immediately if the lease is lost, or if a replica hands over because another leader may
+   *       be active;
+   *   <li>immediately if another thread closes an enclosing task's registration, so close the
+   *       {@code Election} first.
+   * </ul>
    *
-   * <p><b>If {@code name} is the name of a job that is {@linkplain #schedule scheduled} on this
-   * member,</b> the call counts as a manual run of the scheduled job. The call returns false if the
-   * scheduled job is running on another thread, or if its tick is due and about to start. Otherwise
-   * the manual run uses the scheduled job's grace period and appears in {@link #jobs()}. A tick
-   * that becomes due during the manual run waits for that run to end. A {@linkplain
-   * Schedule#fixedDelay fixed delay} starts again at the end of the manual run.
+   * <p>The call then throws {@link JobCutShortException}, and no member repeats the job. A job that
+   * ignores an interrupt can overlap the next leader's work, so pass {@link Leadership#term()} to
+   * the store as a fencing token.
    *
-   * <p>Calls with any other name may run concurrently. A nested call is part of the enclosing job,
-   * so it runs even during a hand-over, unless the enclosing job has been interrupted. The library
-   * never interrupts the thread on behalf of this job after the call has returned. The call clears
-   * the library's interrupt, unless the interrupt is also meant for an enclosing task or job. An
-   * interrupt from another source is preserved, unless it arrives after the library's interrupt.
-   * Blocks only while the job runs.
+   * <p><b>Special cases.</b>
+   *
+   * <ul>
+   *   <li>With the name of a job that is {@linkplain #schedule scheduled} on this member, the call
+   *       is a <em>manual run</em> of that job, with its grace period, and appears in {@link
+   *       #jobs()}. It returns false if that job is running on another thread or about to start. A
+   *       tick waits for the manual run, and a {@linkplain Schedule#fixedDelay fixed delay} starts
+   *       again after it. Calls with other names may run concurrently.
+   *   <li>A nested call is part of the enclosing job, so it starts even during a hand-over, unless
+   *       that job was interrupted.
+   * </ul>
    *
    * @param name identifies the job in the log; use the same name for every run of the job, because
    *     {@link TaskStatus#failing()} considers the latest run under each name
@@ -356,7 +331,7 @@ public interface Election extends AutoCloseable {
    *     because a hand-over does not wait for code that runs after this call
    * @return true if the job has finished; false if it was not started, for example because this
    *     member is closed
-   * @throws JobCutShortException if the job was interrupted, as defined above
+   * @throws JobCutShortException if the job was interrupted, or has presumably stopped early
    * @throws Exception if the job fails; the exception is also logged, and counted in {@link
    *     #tasks()}
    */
@@ -536,11 +511,11 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns whether this member may currently lead. A member is ineligible if the application has
-   * passed false to {@link #eligible}, and during the delay that {@link OnFailure#resign()} imposes
-   * after a task has failed. It is also ineligible while one of its tasks {@linkplain
-   * TaskStatus#hanging() hangs}, unless no other member takes over. This method is a volatile read
-   * that never blocks or throws.
+   * Returns whether the application and its tasks allow this member to lead. A member is ineligible
+   * if the application has passed false to {@link #eligible}, and during the delay that {@link
+   * OnFailure#resign()} imposes after a task has failed. It is also ineligible while one of its
+   * tasks {@linkplain TaskStatus#hanging() hangs}, unless no other member takes over. This method
+   * is a volatile read that never blocks or throws.
    *
    * @return whether this member is eligible, regardless of its priority and of whether it is a
    *     voter; false once the member has stopped

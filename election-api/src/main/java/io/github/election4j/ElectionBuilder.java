@@ -601,18 +601,20 @@ public final class ElectionBuilder {
    * <ul>
    *   <li>The values that you do not set come from the timing that you pass here or to {@link
    *       #settings(ElectionSettings)}, or otherwise from {@link ElectionSettings.Timing#LOCAL}.
-   *   <li>Those values are multiplied by a common factor. If you set the election timeout, the
-   *       factor is the ratio by which you changed its minimum. Otherwise it is the largest ratio
-   *       by which you raised a value, or 1 if you raised none. If you set the lease duration and
-   *       changed it by a smaller ratio, the heartbeat interval follows that ratio instead. The
-   *       common factor is at most the ratio between one hour and the unscaled maximum election
-   *       timeout.
+   *   <li>Those values scale with the one that you set. To avoid surprises, set the lease duration,
+   *       the election timeout and the heartbeat interval together.
    *   <li>The timeouts are fixed, unless you also call {@link #stretchUpTo(Duration)}.
    * </ul>
    *
    * <p>For example, a heartbeat interval of 125 ms is 2.5 times that of {@code LOCAL}. Setting only
    * that interval therefore shortens the lease duration from 1 s to 375 ms, and the member warns of
    * that. {@link #settings()} returns the resulting values.
+   *
+   * <p>In detail, the values that you do not set are multiplied by a common factor. If you set the
+   * election timeout, the factor is the ratio by which you changed its minimum. Otherwise it is the
+   * largest ratio by which you raised a value, or 1 if you raised none. The factor never takes the
+   * election timeout beyond one hour. If you changed the lease duration by a smaller ratio, the
+   * heartbeat interval follows that ratio instead.
    *
    * @param times the timing, for example {@link ElectionSettings.Timing#SHARED}
    * @return this builder

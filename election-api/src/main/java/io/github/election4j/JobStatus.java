@@ -133,7 +133,7 @@ public interface JobStatus {
     /**
      * The library interrupted the job, or the leader's lease ended before the job returned. A run
      * that throws an {@link Error} has failed even then. A manual run counts as interrupted in the
-     * cases that {@link Election#runJobIfLeader} describes.
+     * cases that {@link JobCutShortException} describes.
      *
      * <p>With {@link Schedule#atLeastOnceWithin}, this outcome also applies to any run for which
      * {@link ScheduledRun#isHandingOver()} returned true, that threw during a hand-over or while

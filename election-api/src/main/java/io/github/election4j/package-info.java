@@ -72,10 +72,9 @@
  *
  * <h2>Conventions</h2>
  *
- * <p>Unless a method says otherwise, no argument or result is null. A method rejects a null
- * argument with a {@link java.lang.NullPointerException}, whose message is usually the name of the
- * parameter. Some constructors do not check their arguments. The records that the library returns
- * are immutable, and all types except the builder are thread-safe.
+ * <p>Unless documented otherwise, methods never return null, and reject a null argument with a
+ * {@link java.lang.NullPointerException}. The records that the library returns are immutable, and
+ * all types except the builder are thread-safe.
  *
  * <h2>Syntax of properties</h2>
  *

@@ -13,8 +13,8 @@ import io.github.election4j.Election;
  *
  * <p>Declare an implementation as {@link java.util.ServiceLoader} describes: in its module's {@code
  * provides} clause for the module path, and in {@code META-INF/services} for the class path. If a
- * provider cannot be created or throws an exception, a warning identifies the provider. The member
- * still starts, and the other plug-ins are not affected.
+ * provider cannot be created or throws an exception, a warning is logged. The member still starts,
+ * and the other plug-ins are not affected.
  *
  * @since 0.1
  */

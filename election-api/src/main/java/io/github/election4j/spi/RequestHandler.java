@@ -131,8 +131,8 @@ public interface RequestHandler {
 
   /**
    * The callback through which a handler replies to one request. All methods return without
-   * blocking and may be called from any thread. Only the first reply or refusal is sent, and none
-   * is sent after the transport was closed. No argument may be null.
+   * blocking and may be called from any thread. Only the first reply or refusal counts, and none is
+   * delivered after the transport was closed. No argument may be null.
    *
    * @since 0.1
    */

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the manual's operating procedures against one cluster. Each machine in the manual is
@@ -146,8 +148,7 @@ class RecipesProcessTest {
   }
 
   @Test
-  @DisplayName(
-      "After the manual's recovery, status warns of the witness until the last step restores it")
+  @DisplayName("The manual's recovery keeps a witness")
   void recoversWitness() throws Exception {
     List<String> starts = Manual.block(OPERATIONS, "election run").lines().toList();
     follow(String.join("\n", starts));
@@ -163,13 +164,48 @@ class RecipesProcessTest {
               .replace(folder.resolve("a").toString(), folder.resolve(survivor).toString()));
     }
     follow(starts.getFirst() + "\n" + starts.getLast());
-    String caution = "election status --member a=10.0.0.1:7400 | grep \"Caution: 'c' was started\"";
-    follow(caution);
-
-    follow(Manual.block(OPERATIONS, "members add"));
+    follow("election status --all --member a=10.0.0.1:7400 --member c=10.0.0.3:7400");
 
     assertEquals("witness", kindOf("c"));
-    follow("! " + caution);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName(
+      "Lost members that return after the manual's recovery form a second cluster, unless its step"
+          + " has deleted their directories")
+  void returnAfterRecovery(boolean deletes) throws Exception {
+    List<String> starts = Manual.block(OPERATIONS, "election run").lines().toList();
+    String gate = Manual.block(OPERATIONS, "until election status --all");
+    follow(String.join("\n", starts));
+    follow(gate);
+    while (!members.isEmpty()) {
+      stopOldest();
+    }
+
+    assertTrue(Manual.read(MEMBERS).contains("**Delete the lost members' state directories"));
+    if (deletes) {
+      shell.run("rm -r '%s' '%s'".formatted(folder.resolve("b"), folder.resolve("c")));
+    }
+    follow(all(RECOVERY, Manual.read(MEMBERS)).getFirst());
+    follow(starts.getFirst());
+    for (String member : List.of("d=10.0.0.4:7400", "b=10.0.0.2:7400", "c=10.0.0.3:7400")) {
+      follow(
+          "election run --id %s --joining --member %s --state DIR"
+              .formatted(member.charAt(0), member));
+    }
+
+    if (deletes) {
+      for (String member : List.of("b=10.0.0.2:7400", "c=10.0.0.3:7400")) {
+        follow("election members add %s --member a=10.0.0.1:7400".formatted(member));
+      }
+      follow(gate);
+    } else {
+      String status = gate.strip().replaceFirst("^until ([^;]*);.*", "$1");
+      follow(
+          status
+              + " | tr -s '[:space:]' ' ' | grep -q 'Separate clusters.*after election recover'");
+    }
   }
 
   /** Returns the column KIND of {@code election members list}. */

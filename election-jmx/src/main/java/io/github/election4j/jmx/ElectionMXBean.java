@@ -78,7 +78,8 @@ public interface ElectionMXBean {
   /**
    * Returns whether the member is the active leader.
    *
-   * @return the value of {@link io.github.election4j.Election#isLeader()}
+   * @return true while the member leads with a valid lease, as {@link
+   *     io.github.election4j.Election#isLeader()} defines
    */
   boolean isActive();
 

@@ -34,9 +34,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>The method takes no parameter, or a {@link ScheduledRun}. It is called through the bean's
  * proxy, so a transaction commits inside the run. A direct call is an ordinary call, on any
- * replica. The starter warns if the method has a read-write transaction that lacks a rollback rule
- * for a checked exception that the method declares; it does not check the methods that the job
- * calls.
+ * replica. The starter warns if the method has a read-write {@code @Transactional} that lacks a
+ * rollback rule for a checked exception that the method declares; it does not check the methods
+ * that the job calls.
  *
  * <p>Each run gets the same Micrometer metrics and traces as a run of a {@code Scheduled} method,
  * and runs inside the {@code TaskDecorator} of the scheduler that would run such a method. By

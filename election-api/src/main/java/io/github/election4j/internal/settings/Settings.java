@@ -29,6 +29,8 @@ public final class Settings {
   /** The maximum number of members in a cluster of replicas. */
   public static final int MAX_FOUNDERS = 100;
 
+  private static final String CHANGES_OTHERS = "; can also change other timeouts (see --timing)";
+
   public static final List<Setting> ALL =
       List.of(
           new Setting(IDENTITY, "id ID", "the id of this member").alsoNamed("memberId"),
@@ -146,7 +148,7 @@ public final class Settings {
                   "heartbeat TIME",
                   "interval between the leader's heartbeats, which can grow when the lease is"
                       + " lengthened"
-                      + changesDefaults("--election-timeout, --lease, --rpc-timeout"))
+                      + CHANGES_OTHERS)
               .reads(SettingValues::duration, ElectionBuilder::heartbeatInterval)
               .shows(builder -> SettingValues.text(builder.settings().timing().heartbeatInterval()))
               .alsoNamed("heartbeatInterval"),
@@ -154,7 +156,7 @@ public final class Settings {
                   TIMING,
                   "election-timeout MIN..MAX",
                   "how long a follower waits for a silent leader before it starts an election"
-                      + changesDefaults("--heartbeat, --lease, --rpc-timeout"))
+                      + CHANGES_OTHERS)
               .reads(
                   SettingValues::durationRange,
                   (builder, range) -> builder.electionTimeout(range.getFirst(), range.getLast()))
@@ -162,9 +164,9 @@ public final class Settings {
           new Setting(
                   TIMING,
                   "lease TIME",
-                  "lease duration: how long after the last heartbeat the successor of a failed"
-                      + " leader normally waits before it becomes active"
-                      + changesDefaults("--heartbeat, --election-timeout, --rpc-timeout"))
+                  "lease duration: how long a successor waits after a failed leader's last"
+                      + " heartbeat"
+                      + CHANGES_OTHERS)
               .reads(SettingValues::duration, ElectionBuilder::lease)
               .shows(builder -> SettingValues.text(builder.settings().lease().promise())),
           new Setting(
@@ -175,8 +177,7 @@ public final class Settings {
           new Setting(
                   TIMING,
                   "rpc-timeout TIME",
-                  "timeout of a heartbeat and of most other requests"
-                      + changesDefaults("--heartbeat, --election-timeout, --lease"))
+                  "timeout of a heartbeat and of most other requests" + CHANGES_OTHERS)
               .reads(SettingValues::duration, ElectionBuilder::rpcTimeout)
               .shows(builder -> SettingValues.text(builder.settings().timing().rpcTimeout())),
           new Setting(
@@ -286,12 +287,6 @@ public final class Settings {
   private Settings() {}
 
   /** Returns the end of the help text of a setting from which the other times are derived. */
-  private static String changesDefaults(String options) {
-    return "; setting it, even to the default, can change the defaults of "
-        + options
-        + " and --stretch-up-to (see --timing)";
-  }
-
   private static void usePlatformThreads(ElectionBuilder builder, boolean wanted) {
     if (wanted) {
       builder.platformThreads();
