@@ -224,9 +224,9 @@ final class LeaderScheduledProcessor
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
     if (started && event.getClass().getName().equals(REFRESHED)) {
-      refresh(this::isRefreshable);
+      redefine(this::isRefreshable).forEach(this::reschedule);
     } else if (started && event.getClass().getName().equals(ENVIRONMENT_CHANGED)) {
-      refresh(this::isRebound);
+      redefine(this::isRebound).forEach(this::reschedule);
     } else if (event instanceof ApplicationStartedEvent && runner.isDone()) {
       runner.join().findDecorator();
     }
@@ -236,16 +236,21 @@ final class LeaderScheduledProcessor
     return beans.containsBean(ScopedProxyUtils.getTargetBeanName(name)) || isRebound(name);
   }
 
-  /** Reads all schedules before it registers a job, whose name may come from another method. */
-  private void refresh(Predicate<String> beanNames) {
-    List<MethodJobs> methods = all().stream().filter(it -> beanNames.test(it.beanName)).toList();
-    methods.forEach(this::redefine);
-    methods.forEach(jobs -> MethodJobs.logRefusal(() -> schedule(jobs)));
+  private void reschedule(MethodJobs jobs) {
+    MethodJobs.logRefusal(() -> schedule(jobs));
   }
 
-  private void redefine(MethodJobs jobs) {
+  /**
+   * Reads the schedules of some beans again, and returns the methods whose jobs have changed. All
+   * are read before a job is registered, because its name may come from another method.
+   */
+  private List<MethodJobs> redefine(Predicate<String> beanNames) {
+    return all().stream().filter(jobs -> beanNames.test(jobs.beanName) && redefine(jobs)).toList();
+  }
+
+  private boolean redefine(MethodJobs jobs) {
+    List<MethodJobs.Job> before = jobs.defined();
     try {
-      List<MethodJobs.Job> before = jobs.defined();
       jobs.method.orRefuse(() -> jobs.define(beans));
       if (!jobs.defined().equals(before)) {
         log.info(
@@ -256,6 +261,7 @@ final class LeaderScheduledProcessor
     } catch (IllegalStateException invalid) {
       log.error("A refreshed schedule is ignored. " + invalid.getMessage(), invalid);
     }
+    return !jobs.defined().equals(before);
   }
 
   // ---- the context
@@ -267,10 +273,10 @@ final class LeaderScheduledProcessor
       // Also creates a lazy bean.
       jobs.method.orRefuse(() -> jobs.method.invocableOn(beans.getBean(jobs.beanName)));
     }
-    // A refresh is ignored while the context is stopped.
-    all().stream().filter(jobs -> isRefreshable(jobs.beanName)).forEach(this::redefine);
+    // A refresh of a stopped context takes effect now. Like any refresh, it must not throw.
+    boolean isRefreshed = !redefine(this::isRefreshable).isEmpty();
     started = true;
-    all().forEach(this::schedule);
+    all().forEach(isRefreshed ? this::reschedule : this::schedule);
     if (runner.isDone() && pause.isEmpty()) {
       log.info(new JobListing(runner.join().election(), all()).describe());
     }

@@ -131,7 +131,7 @@ final class MethodJobs {
           // Removed after the close, so that another method never takes the name too early.
           requireNonNull(registered.get(job)).close();
           registered.remove(job);
-          hasFreedName = true;
+          hasFreedName |= !defined.contains(job);
         }
       }
       for (Job job : wanted) {
@@ -179,7 +179,7 @@ final class MethodJobs {
       own.run(job.name(), beanName, method, run);
     } finally {
       running.unlock();
-      updateIfIdle();
+      logRefusal(() -> method.orRefuse(this::updateIfIdle));
     }
   }
 }

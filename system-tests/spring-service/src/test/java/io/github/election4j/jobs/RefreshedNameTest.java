@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.spring.LeaderScheduled;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -132,5 +133,18 @@ class RefreshedNameTest {
     service.start();
 
     assertEquals("first", reports.runs.take());
+  }
+
+  @Test
+  @DisplayName("A name that a refresh of a stopped context uses twice does not fail the start")
+  void twiceWhileStopped(CapturedOutput log) throws InterruptedException {
+    start(Map.of());
+
+    service.stop();
+    refresh(Map.of("first", "1h", "second", "1h"));
+    service.start();
+
+    assertTrue(Set.of("first", "second").contains(reports.runs.take()));
+    assertTrue(log.getAll().contains(ERROR + " job is missing"), log::getAll);
   }
 }
