@@ -34,9 +34,9 @@ public record AdvisedCommands(String group) {
     return members("add " + entry(member) + role(member));
   }
 
-  /** Returns the command that makes {@code stored} a voter, and keeps its priority. */
-  public String addVoter(ConfigurationMember stored) {
-    return add(Member.of(stored.id(), stored.address()).withPriority(stored.priority()));
+  /** Returns the command that makes {@code member} a voter, and keeps its priority. */
+  public String addVoter(ConfigurationMember member) {
+    return add(stored(Member.of(member.id(), member.address()).withPriority(member.priority())));
   }
 
   /**
@@ -48,11 +48,16 @@ public record AdvisedCommands(String group) {
         .formatted(add(member));
   }
 
-  /** For many groups, a priority above 0 is left out, because it normally differs between them. */
+  /**
+   * Returns a member of a configuration as a command should name it. For many groups, a priority
+   * above 0 is left out, because it is normally the member's rank in one group.
+   */
+  public Member stored(Member member) {
+    return group.isEmpty() ? member.withPriority(Math.min(member.priority(), 1)) : member;
+  }
+
   public String replace(Member member) {
-    boolean isRank = group.isEmpty() && member.priority() > 0;
-    String role = role(isRank ? member.withPriority(Member.DEFAULT_PRIORITY) : member);
-    return members("replace " + member.id() + " " + entry(member) + role);
+    return members("replace " + member.id() + " " + entry(member) + role(stored(member)));
   }
 
   public String move(Member member) {

@@ -70,5 +70,8 @@ class AdvisedCommandsTest {
     assertEquals(
         "election members replace w w=h:1 --priority 0" + rest, many.replace(W.withPriority(0)));
     assertEquals("election members replace w w=h:1" + rest, many.replace(W.withPriority(3)));
+    assertEquals(
+        "election members add w=h:1" + rest,
+        many.addVoter(new ConfigurationMember("w", "h:1", 3, false, 7)));
   }
 }

@@ -52,9 +52,9 @@ final class VoterCheck {
     }
     for (MemberAnswer answer : report.answers()) {
       String id = answer.member().id();
-      String add = report.commands().adviceToAdd(answer.entry());
       Optional<String> fault;
       if (answer.status().filter(own -> own.configuration().members().isEmpty()).isPresent()) {
+        String add = report.commands().adviceToAdd(answer.entry());
         fault = Optional.of("is still joining" + (answer.replica() ? "" : ". " + add));
       } else if (leader.isEmpty()) {
         fault = ownFault(answer, report);
@@ -63,6 +63,7 @@ final class VoterCheck {
       } else if (!answer.replica()
           && !leader.get().configuration().names(id)
           && given.contains(answer.member())) {
+        String add = report.commands().adviceToAdd(report.commands().stored(answer.entry()));
         fault =
             Optional.of("is not a member; if that is intended, leave it out of --member. " + add);
       } else {

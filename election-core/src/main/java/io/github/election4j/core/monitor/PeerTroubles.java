@@ -103,9 +103,8 @@ public final class PeerTroubles {
       case NOT_A_MEMBER ->
           trouble(
               Kind.NOT_A_MEMBER,
-              "it does not know this member. Unless this member was removed on purpose, run on the"
-                  + " leader's machine, with any --priority or --observer: "
-                  + commands.add(self));
+              "it does not know this member. Unless this member was removed on purpose, run on the leader's machine, with any --priority or --observer: %s"
+                  .formatted(commands.add(self)));
       case NOT_A_VOTER -> trouble(Kind.OTHER, "it is a non-voting member");
       default -> Optional.empty();
     };
