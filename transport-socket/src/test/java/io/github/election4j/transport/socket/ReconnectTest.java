@@ -10,21 +10,20 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.connection.Timeouts;
-import io.github.election4j.transport.socket.frame.Frames;
+import io.github.election4j.transport.socket.io.VirtualNetwork;
+import io.github.election4j.transport.socket.wiring.SocketProvider;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -140,46 +139,23 @@ class ReconnectTest {
   @DisplayName(
       "The transport reconnects if calls go unanswered and no other data arrives on the connection")
   void silentConnectionIsReplaced() throws Exception {
-    Timeouts usual = Patient.TIMEOUTS;
-    Timeouts impatient =
-        new Timeouts(
-            usual.connect(), usual.minBackoff(), usual.maxBackoff(), Duration.ofMillis(50));
-    AtomicInteger connections = new AtomicInteger();
-    List<Socket> sockets = new ArrayList<>();
-    Thread greeter;
-    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        Node a =
-            Node.serve(
-                new SocketTransport(Patient.OPTIONS.withTimeouts(impatient)),
-                Member.of("a", FreePorts.nextAddress()),
-                1)) {
-      greeter = Thread.ofVirtual().start(() -> sayHelloOnly(silent, sockets, connections));
-      Member b = Member.of("b", "127.0.0.1:" + silent.getLocalPort());
-      Await.until(
-          "a second connection was made",
-          () -> {
-            assertThrows(IOException.class, () -> a.call(b, 1, Duration.ofMillis(10)));
-            return connections.get() >= 2;
-          });
-      assertTrue(a.suspicions.isEmpty(), a.suspicions.toString());
-    }
-    greeter.join();
-    for (Socket socket : sockets) {
-      socket.close();
-    }
-  }
-
-  private static void sayHelloOnly(
-      ServerSocket server, List<Socket> sockets, AtomicInteger connections) {
-    try {
-      while (true) {
-        Socket socket = server.accept();
-        sockets.add(socket);
-        Frames.greetBack(socket, "b");
-        connections.incrementAndGet();
+    VirtualNetwork network = new VirtualNetwork(1);
+    Member b = Member.of("b", "127.0.0.1:2");
+    SocketProvider silent = SocketProvider.on(network);
+    silent.open(new TransportContext(Node.GROUP, b, 1)).serve(new HoldingHandler());
+    Duration timeout = Timeouts.DEFAULTS.silence().dividedBy(10);
+    try (Node a =
+        Node.serve(
+            new SocketTransport(SocketProvider.on(network)), Member.of("a", "127.0.0.1:1"), 1)) {
+      for (int call = 0; call < 15; call++) {
+        ReplyFuture reply = new ReplyFuture();
+        a.transport.send(b, Node.heartbeat(1), timeout, reply);
+        network.advance(timeout.plusMillis(1));
+        assertEquals(Future.State.FAILED, reply.state());
       }
-    } catch (IOException ended) {
-      connections.addAndGet(0);
+
+      assertEquals(2, silent.rejections().accepted());
+      assertTrue(a.suspicions.isEmpty(), a.suspicions.toString());
     }
   }
 
