@@ -5,17 +5,23 @@
 package io.github.election4j.transport.socket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.io.VirtualNetwork;
 import io.github.election4j.transport.socket.limit.Limit;
+import io.github.election4j.transport.socket.wiring.PortRegistry;
+import io.github.election4j.transport.socket.wiring.SocketProvider;
 import io.github.election4j.transport.socket.wiring.TransportOptions;
 import io.github.election4j.wire.WireCodec;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -160,19 +166,29 @@ class AttackTest {
       "An unauthenticated client's idle connection is closed, unless a request from that client is"
           + " still being processed")
   void idleOperatorIsDisconnected() throws Exception {
-    Node a = serve("a", Patient.OPTIONS.with(Limit.IDLE_TIME, 100));
-    RawConnection waiting = RawConnection.connect(a);
-    opened.add(waiting);
-    // At once: on a busy machine it would have been idle between the two.
-    waiting.send(GHOST.toFrame(0), new Frame(Frame.Kind.REQUEST, 7, heartbeat(Node.HELD_ROUND)));
-    assertEquals(Frame.Kind.HELLO, waiting.read().kind());
-    RawConnection idle = greet(a, OPERATOR);
-    assertEquals(Optional.empty(), idle.readToTheEnd());
-    Await.until("it is counted", () -> over(a, Limit.IDLE_TIME) == 1);
-    a.gate.countDown();
-    assertEquals(7, waiting.read().correlation());
-    assertEquals(Optional.empty(), waiting.readToTheEnd());
-    assertEquals(0, a.provider.statistics().turnedAway());
+    VirtualNetwork network = new VirtualNetwork(1);
+    network.completeWrites();
+    SocketProvider process =
+        SocketProvider.of(
+            new PortRegistry(network), TransportOptions.DEFAULTS.with(Limit.IDLE_TIME, 100));
+    Member a = Member.of("a", "127.0.0.1:1");
+    HoldingHandler handler = new HoldingHandler();
+    process.open(new TransportContext(Node.GROUP, a, 1)).serve(handler);
+    Frame request = new Frame(Frame.Kind.REQUEST, 7, heartbeat(1));
+    VirtualConnection waiting = VirtualConnection.open(network, a, GHOST.toFrame(0), request);
+    VirtualConnection idle = VirtualConnection.open(network, a, OPERATOR.toFrame(0));
+
+    network.advance(Duration.ofSeconds(1));
+    assertFalse(idle.isOpen());
+    assertEquals(List.of(Frame.Kind.HELLO), idle.receivedKinds());
+    assertEquals(1, Resources.overLimit(process.rejections(), Limit.IDLE_TIME));
+
+    handler.answers.remove().reply(Node.granted(Node.heartbeat(1)));
+    network.advance(Duration.ofSeconds(1));
+    assertFalse(waiting.isOpen());
+    assertEquals(List.of(Frame.Kind.HELLO, Frame.Kind.REPLY), waiting.receivedKinds());
+    assertEquals(7, waiting.received.getLast().correlation());
+    assertEquals(0, process.rejections().turnedAway());
   }
 
   @Test
