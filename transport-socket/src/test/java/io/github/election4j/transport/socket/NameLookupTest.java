@@ -5,19 +5,19 @@
 package io.github.election4j.transport.socket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.connection.Timeouts;
 import io.github.election4j.transport.socket.io.Address;
-import java.io.IOException;
+import io.github.election4j.transport.socket.io.VirtualNetwork;
+import io.github.election4j.transport.socket.wiring.SocketProvider;
 import java.time.Duration;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -67,28 +67,28 @@ class NameLookupTest {
       "A name lookup that hangs is not started again, and the latest connection attempt uses the"
           + " lookup's eventual result")
   void unansweredLookupIsNotRepeated() throws Exception {
-
-    Timeouts impatient =
-        new Timeouts(
-            Duration.ofMillis(20), Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofHours(1));
-    SocketTransport provider = Node.provider(Patient.OPTIONS.withTimeouts(impatient), this::make);
-    try (Node b = Node.serve("b");
-        Node a = Node.serve(provider, Member.of("a", FreePorts.nextAddress()), 1)) {
-      Member named = Member.of("b", "localhost:" + Address.parse(b.member.address()).port());
+    VirtualNetwork network = new VirtualNetwork(1);
+    network.holdLookups();
+    SocketTransport here = new SocketTransport(SocketProvider.on(network));
+    SocketTransport there = new SocketTransport(SocketProvider.on(network));
+    try (Node a = Node.serve(here, Member.of("a", "127.0.0.1:1"), 1);
+        Node b = Node.serve(there, Member.of("b", "host-b:2"), 1)) {
       for (int attempt = 0; attempt < 3; attempt++) {
-        assertThrows(IOException.class, () -> a.call(named, 1));
+        ReplyFuture failing = new ReplyFuture();
+        a.transport.send(b.member, Node.heartbeat(1), Node.TIMEOUT, failing);
+        network.advance(Timeouts.DEFAULTS.connect().plus(Timeouts.DEFAULTS.maxBackoff()));
+        assertEquals(Future.State.FAILED, failing.state());
       }
-      assertEquals(1, questions.size());
-      a.transport.peersChanged(List.of(named));
-      questions.remove().run();
-      Await.until(
-          "b is connected",
-          () -> {
-            for (Runnable next = questions.poll(); next != null; next = questions.poll()) {
-              next.run();
-            }
-            return b.provider.statistics().accepted() > 0;
-          });
+      ReplyFuture latest = new ReplyFuture();
+      a.transport.send(b.member, Node.heartbeat(2), Node.TIMEOUT, latest);
+      network.advance(Duration.ofMillis(100));
+      assertEquals(Future.State.RUNNING, latest.state());
+
+      network.answerHeldLookups();
+      network.advance(Duration.ofMillis(100));
+
+      assertEquals(Future.State.SUCCESS, latest.state());
+      assertEquals(1, network.lookups());
     }
   }
 }

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +45,8 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
   private final Set<InetAddress> remoteHosts = new HashSet<>();
   private final Set<String> unknownNames = new HashSet<>();
 
+  private final List<Runnable> heldLookups = new ArrayList<>();
+  private boolean holdsLookups;
   private boolean namesResolve = true;
   private boolean partialWrites = true;
   private int connects;
@@ -108,6 +111,17 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
 
   public void failLookups() {
     namesResolve = false;
+  }
+
+  /** Makes each later lookup of a peer's name hang until {@link #answerHeldLookups} is called. */
+  public void holdLookups() {
+    holdsLookups = true;
+  }
+
+  /** Completes the lookups that have begun. Later lookups hang again. */
+  public void answerHeldLookups() {
+    heldLookups.forEach(Runnable::run);
+    heldLookups.clear();
   }
 
   /** Makes a host another machine, whose address cannot be bound. */
@@ -175,6 +189,11 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
   @Override
   public CompletableFuture<List<InetSocketAddress>> lookUpAsync(Address address) {
     lookups++;
+    if (holdsLookups) {
+      CompletableFuture<List<InetSocketAddress>> held = new CompletableFuture<>();
+      heldLookups.add(() -> held.complete(loopback(address)));
+      return held;
+    }
     return namesResolve && !unknownNames.contains(address.host())
         ? CompletableFuture.completedFuture(loopback(address))
         : CompletableFuture.failedFuture(new UnknownHostException(address.toString()));
