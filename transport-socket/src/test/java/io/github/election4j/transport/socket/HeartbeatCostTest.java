@@ -116,6 +116,9 @@ class HeartbeatCostTest {
       for (int group = 0; group < groups; group++) {
         followers.add(open("group-" + group, to));
         leaders.add(open("group-" + group, self));
+        // This call makes the leader a known peer. The follower batches replies only for known
+        // peers, and each separate reply could wake the leader.
+        beat(followers.getLast(), self, 0);
         beat(leaders.getLast(), to, 0);
       }
       long before =
