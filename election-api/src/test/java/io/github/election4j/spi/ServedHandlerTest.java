@@ -24,8 +24,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -96,19 +94,24 @@ class ServedHandlerTest {
           + " called close()")
   void closeWaits() throws Exception {
     CountDownLatch closed = new CountDownLatch(1);
-    AtomicBoolean ended = new AtomicBoolean();
+    CountDownLatch gate = new CountDownLatch(1);
     served.serve(
         (request, origin) -> {
           served.close();
           closed.countDown();
-          LockSupport.parkNanos(50_000_000);
-          ended.set(true);
+          pass(gate);
           return REPLY;
         });
     Future<Reply> answer = handleAside();
     pass(closed);
+
+    long start = System.nanoTime();
     served.close();
-    assertTrue(ended.get());
+    long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+    gate.countDown();
+
+    // The handler was blocked throughout, so close() must have waited for its full limit of 0.9 s.
+    assertTrue(waitedMillis >= 900, () -> "waited only " + waitedMillis + " ms");
     assertSame(REPLY, answer.get(60, TimeUnit.SECONDS));
   }
 
