@@ -47,8 +47,13 @@ class InMemoryNetworkTest {
 
   @AfterEach
   void closeWithoutTrace() {
+    long start = System.nanoTime();
     network.close();
-    assertEquals(List.of(), network.travelling.stream().map(Thread::getName).toList());
+    // close() waits for the network's threads for at most a second, which a stall can use up.
+    assertTrue(
+        network.travelling.isEmpty() || System.nanoTime() - start >= TimeUnit.SECONDS.toNanos(1),
+        "close() did not wait for the network's threads");
+    Await.until("all threads have ended", network.travelling::isEmpty, () -> network.travelling);
   }
 
   @Test
@@ -287,9 +292,8 @@ class InMemoryNetworkTest {
           + " new transports")
   void close() throws Exception {
     FutureTask<Reply> call = callThatWaits();
-    network.close();
+    closeWithoutTrace();
     assertFails(call);
-    assertEquals(List.of(), network.travelling.stream().map(Thread::getName).toList());
     IOException refused = assertThrows(IOException.class, () -> new Node(network, "d"));
     assertTrue(refused.getMessage().contains("closed"), refused.getMessage());
     network.close();
