@@ -455,15 +455,18 @@ class KubernetesPodSourceTest {
   @Test
   @DisplayName("A pod lookup's timeout applies to the whole pod list, not to each page")
   void deadline() {
+    // The time that is left after a page is the socket's real timeout, so it must outlast a stall.
+    List.of(4, 8, 16).forEach(this::assertDeadline);
+    int earlierRequests = server.requests().size();
     for (int i = 0; i < 3; i++) {
       server.reply(
           out -> {
-            advance(Duration.ofSeconds(2));
+            advance(Duration.ofSeconds(16));
             out.write(Samples.response(200, page("next")).getBytes(UTF_8));
           });
     }
-    assertFails("no complete list within 4 s", this::list);
-    assertEquals(2, server.requests().size());
+    assertFails("no complete list within 32 s", this::list);
+    assertEquals(earlierRequests + 2, server.requests().size());
   }
 
   @Test
@@ -481,7 +484,8 @@ class KubernetesPodSourceTest {
       "A pod lookup's timeout is twice the duration of the previous lookup, with a minimum of 4 s"
           + " and a maximum of 60 s")
   void deadlineFollowsSuccess(int took, int next) throws IOException {
-    List.of(4, 8, 16).forEach(this::assertDeadline);
+    // The time left after the delay is the socket's real timeout, so it must outlast a stall.
+    List.of(4, 8, 16, 32).forEach(this::assertDeadline);
     replyAfter(took);
     assertEquals(List.of(A), list());
     assertDeadline(next);
