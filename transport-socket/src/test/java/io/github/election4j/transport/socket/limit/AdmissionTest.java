@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.transport.socket.io.Clock;
 import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.io.IOException;
 import java.util.Optional;
@@ -19,9 +18,12 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The admission of connections")
 class AdmissionTest {
 
+  /** Advances only with each new connection, so that no connection becomes idle during a stall. */
+  private long nowNanos;
+
   /** A connection from the one host of this test. It records only whether it was closed. */
-  private static final class Connection implements Admission.Candidate {
-    private final long lastReadNanos = System.nanoTime();
+  private final class Connection implements Admission.Candidate {
+    private final long lastReadNanos = ++nowNanos;
     private Optional<Admission.Claim> claim = Optional.empty();
     private boolean member;
     private boolean open = true;
@@ -66,7 +68,7 @@ class AdmissionTest {
     }
   }
 
-  private static Admission few(int inAll, int ofStrangers, int ofHost, int ofMember) {
+  private Admission few(int inAll, int ofStrangers, int ofHost, int ofMember) {
     Limits limits =
         TransportOptions.DEFAULTS
             .limits()
@@ -74,7 +76,7 @@ class AdmissionTest {
             .with(Limit.CONNECTIONS_OF_STRANGERS, ofStrangers)
             .with(Limit.CONNECTIONS_OF_HOST, ofHost)
             .with(Limit.CONNECTIONS_OF_MEMBER, ofMember);
-    return new Admission(limits, Clock.SYSTEM);
+    return new Admission(limits, () -> nowNanos);
   }
 
   private static PeerKind kind(boolean member) {
