@@ -249,8 +249,12 @@ final class NioEventLoop implements EventLoop {
     }
     readyKeys.clear();
     long start = System.nanoTime();
-    while (!closing && !tasks.isEmpty() && System.nanoTime() - start < TASKS_NANOS) {
+    while (!closing && !tasks.isEmpty()) {
       runSafely(tasks.remove());
+      // Checked after a task, so that a pause of the thread cannot make a turn skip all tasks.
+      if (System.nanoTime() - start >= TASKS_NANOS) {
+        break;
+      }
     }
     timers.fireDue(System.nanoTime(), NioEventLoop::runSafely);
   }
