@@ -87,7 +87,12 @@ class PlayedPeers implements TransportProvider, NonBlockingTransport {
 
   /** The leader dies, and the member's transport has seen it. */
   void die() {
-    peers.execute(() -> handler.join().suspect("b", Evidence.CONNECTION_ENDED));
+    peers.execute(this::reportDeath);
+  }
+
+  /** As {@link #die}, but on the calling thread. */
+  void reportDeath() {
+    handler.join().suspect("b", Evidence.CONNECTION_ENDED);
   }
 
   static Sender sender(String id) {
