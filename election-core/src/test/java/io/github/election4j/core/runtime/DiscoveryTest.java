@@ -11,9 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.Member;
 import io.github.election4j.Registration;
-import io.github.election4j.core.log.LoggedLines;
 import io.github.election4j.testkit.Await;
-import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -126,39 +124,6 @@ class DiscoveryTest {
     for (Duration wrong : List.of(Duration.ZERO, Duration.ofMillis(-1))) {
       assertThrows(
           IllegalArgumentException.class, () -> election.syncMembers(() -> List.of(SELF), wrong));
-    }
-  }
-
-  @Test
-  @DisplayName("syncMembers() warns at the first invalid list, and does not warn of a valid list")
-  void invalid() {
-    LoggedLines lines = new LoggedLines(((DefaultElection) election).parts().log());
-    Await.until("it leads", election::isLeader);
-    try (Registration valid = election.syncMembers(() -> List.of(SELF, WATCHER), OFTEN)) {
-      Await.until("the observer is a member", () -> members().contains(WATCHER), valid::toString);
-    }
-    assertEquals(List.of(), lines.with("The suppl"));
-
-    election.syncMembers(() -> List.of(SELF.withPriority(0)), Duration.ofHours(1));
-
-    Await.until(
-        "it warns", () -> !lines.with("The supplier of members").isEmpty(), lines::toString);
-  }
-
-  @Test
-  @DisplayName("syncMembers() warns at once if the leader's own settings refuse the list")
-  void refused() {
-    try (InMemoryCluster cluster =
-        InMemoryCluster.builder()
-            .members(2)
-            .each((id, each) -> each.settings(Clusters.CALM).minimumQuorum(2))
-            .start()) {
-      Election leader = cluster.member(Clusters.agreed(cluster).id());
-      LoggedLines lines = new LoggedLines(((DefaultElection) leader).parts().log());
-
-      leader.syncMembers(() -> List.of(leader.status().members().getFirst()), OFTEN);
-
-      Await.until("it warns", () -> !lines.with("are refused").isEmpty(), lines::toString);
     }
   }
 }

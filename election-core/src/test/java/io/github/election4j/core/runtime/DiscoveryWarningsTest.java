@@ -1,0 +1,97 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.Election;
+import io.github.election4j.Member;
+import io.github.election4j.Registration;
+import io.github.election4j.core.log.LoggedLines;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.inmemory.InMemoryCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+@DisplayName("The warnings of syncMembers()")
+@Isolated("changes the level of the core's logger")
+class DiscoveryWarningsTest {
+
+  private static final Duration OFTEN = Duration.ofMillis(50);
+  private static final Member SELF = Member.of("a", "a");
+  private static final Member WATCHER = Member.of("w", "w").asObserver();
+
+  private final Logger logger = LoggedLines.coreLogger();
+
+  /**
+   * Once other tests have filled the log's table of topics, {@link LoggedLines} sees a warning only
+   * if the logger accepts that warning.
+   */
+  @BeforeEach
+  void enableWarnings() {
+    MemberLog.flush(Await.TIMEOUT);
+    logger.setFilter(line -> false);
+    logger.setLevel(Level.WARNING);
+  }
+
+  @AfterEach
+  void restoreLog() {
+    MemberLog.flush(Await.TIMEOUT);
+    logger.setLevel(null);
+    logger.setFilter(null);
+  }
+
+  @Test
+  @DisplayName("syncMembers() warns at the first invalid list, and does not warn of a valid list")
+  void invalid() {
+    try (Election election =
+        Election.builder("a")
+            .member(SELF)
+            .settings(Clusters.QUICK)
+            .transport(new HangingTransport())
+            .volatileVotes()
+            .start()) {
+      LoggedLines lines = new LoggedLines(((DefaultElection) election).parts().log());
+      Await.until("it leads", election::isLeader);
+      try (Registration valid = election.syncMembers(() -> List.of(SELF, WATCHER), OFTEN)) {
+        Await.until(
+            "the observer is a member",
+            () -> election.status().members().contains(WATCHER),
+            valid::toString);
+      }
+      assertEquals(List.of(), lines.with("The suppl"));
+
+      election.syncMembers(() -> List.of(SELF.withPriority(0)), Duration.ofHours(1));
+
+      Await.until(
+          "it warns", () -> !lines.with("The supplier of members").isEmpty(), lines::toString);
+    }
+  }
+
+  @Test
+  @DisplayName("syncMembers() warns at once if the leader's own settings refuse the list")
+  void refused() {
+    try (InMemoryCluster cluster =
+        InMemoryCluster.builder()
+            .members(2)
+            .each((id, each) -> each.settings(Clusters.CALM).minimumQuorum(2))
+            .start()) {
+      Election leader = cluster.member(Clusters.agreed(cluster).id());
+      LoggedLines lines = new LoggedLines(((DefaultElection) leader).parts().log());
+
+      leader.syncMembers(() -> List.of(leader.status().members().getFirst()), OFTEN);
+
+      Await.until("it warns", () -> !lines.with("are refused").isEmpty(), lines::toString);
+    }
+  }
+}
