@@ -181,9 +181,9 @@ class DiagnosisTest {
     for (String id : List.of("a", "b", "c")) {
       start(id, calm(id, directory.resolve(id)));
     }
+    Await.until("the disks are known", () -> Clusters.haveSettled(members.values()));
     String leader = members.get("a").awaitLeader(Duration.ofSeconds(20)).id();
     String wiped = leader.equals("b") ? "c" : "b";
-    Await.until("the disks are known", () -> Clusters.haveSettled(members.values()));
     members.get(wiped).close();
     start(wiped, calm(wiped, directory.resolve("wiped")));
     Await.until(

@@ -113,7 +113,10 @@ class LifeLineTest {
   }
 
   private static Election awaitActive(List<Election> members) {
-    Await.until("one leads", () -> members.stream().anyMatch(Election::isLeader));
+    // A member that has not heard of the first leader may still campaign, and depose that leader.
+    Await.until(
+        "one leads, and all have its configuration",
+        () -> Clusters.haveSettled(members) && members.stream().anyMatch(Election::isLeader));
     return members.stream().filter(Election::isLeader).findFirst().orElseThrow();
   }
 

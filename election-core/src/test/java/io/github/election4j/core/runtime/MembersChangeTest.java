@@ -68,7 +68,8 @@ class MembersChangeTest {
                         .settings(Clusters.CALM.withMinimumQuorum(minimumQuorum))
                         .listener(recorders.computeIfAbsent(id, key -> new Recorder())))
             .start();
-    first = cluster.awaitLeader(PATIENCE);
+    // A member that does not follow yet may still campaign, and depose the first leader.
+    first = Clusters.agreed(cluster);
     leader = cluster.member(first.id());
   }
 
