@@ -13,6 +13,7 @@ import io.github.election4j.ElectionHealth;
 import io.github.election4j.ElectionHealth.Condition;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.machine.Input;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import org.junit.jupiter.api.AfterEach;
@@ -101,7 +102,8 @@ class ElectionHealthTest {
         member("a").settings(Clusters.QUICK).voteStore(disk).member(VOTER).start()) {
       awaitHealth(member, Condition.WELL);
       disk.fail();
-      member.reset();
+      // Not reset(), which throws if a pending write has already made the member fail.
+      ((DefaultElection) member).parts().blocking().submit(new Input.ResetRequested());
       awaitHealth(member, Condition.FAILED);
       assertHealth(false, false, "no space left on the device", member.health());
     }
