@@ -28,6 +28,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -302,7 +303,8 @@ class InMemoryClusterTest {
       Await.until("the job runs", never::hasQueuedThreads);
 
       cluster.crash(leader);
-      assertEquals(List.of(false), handOvers);
+      // A sole voter may elect itself and start the job again before crash() makes it ineligible.
+      assertEquals(Set.of(false), Set.copyOf(handOvers));
     }
   }
 
