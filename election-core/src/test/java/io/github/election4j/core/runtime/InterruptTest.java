@@ -42,16 +42,18 @@ class InterruptTest {
   @Test
   @DisplayName("An interrupt aborts awaitLeader(), and the member keeps running")
   void duringAwaitLeader() throws Exception {
-    cluster = Clusters.quick(3);
-    cluster.awaitLeader(PATIENCE);
-    cluster.crash("n2");
-    cluster.crash("n3");
-    Election alone = cluster.member("n1");
-    Await.until("no leader is known", () -> alone.leader().isEmpty());
-    assertInterruptEnds(() -> alone.awaitLeader(FOR_EVER));
+    // No member may lead, so no late message can make a leader known.
+    cluster =
+        InMemoryCluster.builder()
+            .members(3)
+            .each((id, builder) -> builder.settings(Clusters.QUICK).eligible(false))
+            .start();
+    Election waiting = cluster.member("n1");
 
-    cluster.restart("n2");
-    assertTrue(alone.awaitLeader(PATIENCE).term() > 0);
+    assertInterruptEnds(() -> waiting.awaitLeader(FOR_EVER));
+
+    cluster.members().forEach(member -> member.eligible(true));
+    assertTrue(waiting.awaitLeader(PATIENCE).term() > 0);
   }
 
   @Test
