@@ -17,6 +17,7 @@ import io.github.election4j.ElectionSettings.HandOver;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.core.platform.ManualPlatform;
 import io.github.election4j.spi.ElectionObserverProvider;
 import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.Observation;
@@ -32,8 +33,9 @@ import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
-import io.github.election4j.transport.inmemory.LinkQuality;
+import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
@@ -103,10 +105,6 @@ class ObservationsTest {
         .map(Map.Entry::getKey)
         .findFirst()
         .orElseThrow();
-  }
-
-  private static String other(String id) {
-    return id.equals("a") ? "b" : "a";
   }
 
   private static <O extends Observation> O await(Observed observed, Class<O> kind) {
@@ -223,14 +221,31 @@ class ObservationsTest {
       "A follower's ElectionObserver receives HeartbeatLate when the leader's heartbeat is delayed")
   void late() throws Exception {
     Duration interval = Clusters.CALM.timing().heartbeatInterval();
-    String leader = leader();
-    network.quality(
-        leader,
-        other(leader),
-        LinkQuality.PERFECT.withDelay(interval.multipliedBy(2), Duration.ZERO));
-    HeartbeatLate heartbeat = await(observers.get(other(leader)), HeartbeatLate.class);
-    assertEquals(leader, heartbeat.leader());
-    assertTrue(heartbeat.late().compareTo(interval) > 0);
+    ManualPlatform clock = new ManualPlatform();
+    Observed observed = new Observed();
+    Election follower =
+        new CoreElectionEngine(new HostRegistry(clock))
+            .start(plan("c", List.of("c", "d"), Clusters.CALM, observed));
+    try (follower;
+        Transport leader =
+            network.transport().open(new TransportContext("default", Member.of("d", "d"), 1))) {
+      leader.call(Member.of("c", "c"), heartbeatOfD(1), BOUND);
+
+      clock.pause(interval.multipliedBy(3));
+      leader.call(Member.of("c", "c"), heartbeatOfD(2), BOUND);
+
+      HeartbeatLate heartbeat = await(observed, HeartbeatLate.class);
+      assertEquals("d", heartbeat.leader());
+      assertEquals(interval.multipliedBy(2), heartbeat.late());
+    }
+  }
+
+  private static Heartbeat heartbeatOfD(long round) {
+    return new Heartbeat(
+        new RequestHeader(new Sender("d", 1, 2), 1, round),
+        Clusters.CALM.lease().promise().toNanos(),
+        ConfigurationId.FIRST,
+        Optional.empty());
   }
 
   @Test
