@@ -28,7 +28,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -304,7 +303,7 @@ class InMemoryClusterTest {
 
       cluster.crash(leader);
       // A sole voter may elect itself and start the job again before crash() makes it ineligible.
-      assertEquals(Set.of(false), Set.copyOf(handOvers));
+      assertEquals(List.of(false), size == 1 ? handOvers.stream().distinct().toList() : handOvers);
     }
   }
 
