@@ -23,17 +23,45 @@ public final class ManualPlatform implements Platform {
 
   private static final Platform SYSTEM = SystemPlatform.INSTANCE;
 
-  private record Timer(long atNanos, long sequence, Runnable task) {}
+  /** Timers with equal values of {@code wakeUp} run in one batch in the real scheduler. */
+  private record Timer(long atNanos, long sequence, String wakeUp, Runnable task) {}
 
   private final AtomicLong nanos = new AtomicLong();
   private final AtomicLong wallAheadNanos = new AtomicLong();
   private final AtomicLong sequence = new AtomicLong();
+  private final AtomicLong schedulers = new AtomicLong();
   private final Queue<Timer> timers =
       new PriorityBlockingQueue<>(
           1, Comparator.comparingLong(Timer::atNanos).thenComparingLong(Timer::sequence));
   private final Queue<BooleanSupplier> periodic = new ConcurrentLinkedQueue<>();
   private final Queue<Error> readingFailures = new ConcurrentLinkedQueue<>();
+  private final boolean hasStepThread;
   private volatile boolean heapFull;
+  private volatile String wakeUp = "";
+
+  public ManualPlatform() {
+    this(true);
+  }
+
+  private ManualPlatform(boolean hasStepThread) {
+    this.hasStepThread = hasStepThread;
+  }
+
+  /**
+   * Returns a platform on which {@link Scheduler#execute} runs the task on the calling thread. If
+   * the store and the transport also reply at once, the test's thread takes every step.
+   */
+  public static ManualPlatform withoutStepThread() {
+    return new ManualPlatform(false);
+  }
+
+  /**
+   * Identifies the latest wake-up of a timer. Tasks share a wake-up only if they were passed to
+   * {@link Scheduler#scheduleAt} of the same scheduler with the same time.
+   */
+  public String wakeUp() {
+    return wakeUp;
+  }
 
   /** Advances the clock, and runs each timer on the calling thread when its time has come. */
   public void elapse(Duration time) {
@@ -49,6 +77,7 @@ public final class ManualPlatform implements Platform {
     while (!timers.isEmpty() && timers.element().atNanos() <= end) {
       Timer next = timers.remove();
       nanos.accumulateAndGet(next.atNanos(), Math::max);
+      wakeUp = next.wakeUp();
       next.task().run();
       awaitStep.run();
     }
@@ -142,6 +171,7 @@ public final class ManualPlatform implements Platform {
   private final class ManualScheduler implements Scheduler {
 
     private final Scheduler threads;
+    private final String name = "scheduler " + schedulers.incrementAndGet();
 
     ManualScheduler(Scheduler threads) {
       this.threads = threads;
@@ -149,17 +179,22 @@ public final class ManualPlatform implements Platform {
 
     @Override
     public void execute(Runnable task) {
-      threads.execute(task);
+      if (hasStepThread) {
+        threads.execute(task);
+      } else {
+        task.run();
+      }
     }
 
     @Override
     public void schedule(long delayNanos, Runnable task) {
-      scheduleAt(nanos.get() + delayNanos, task);
+      long number = sequence.incrementAndGet();
+      timers.add(new Timer(nanos.get() + delayNanos, number, "timer " + number, task));
     }
 
     @Override
     public void scheduleAt(long atNanos, Runnable task) {
-      timers.add(new Timer(atNanos, sequence.incrementAndGet(), task));
+      timers.add(new Timer(atNanos, sequence.incrementAndGet(), name + " at " + atNanos, task));
     }
 
     @Override

@@ -5,6 +5,7 @@
 package io.github.election4j.core.platform;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.spi.Turn;
@@ -13,8 +14,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -85,6 +90,31 @@ class SystemSchedulerTest {
   }
 
   @Test
+  @DisplayName("The scheduler runs the timers that have the same time in one batch")
+  void timersInOneTurn() {
+    int timers = 1_000;
+    Runnable write = () -> order.add("write");
+    AtomicLong begun = new AtomicLong();
+    CompletableFuture<Long> ended = new CompletableFuture<>();
+    // The timer's thread adds the timers, so no timer fires before the last one has been added.
+    scheduler.schedule(
+        0,
+        () -> {
+          long atNanos = System.nanoTime();
+          for (int timer = 0; timer < timers; timer++) {
+            scheduler.scheduleAt(atNanos, () -> Turn.atEnd(write));
+          }
+          scheduler.scheduleAt(atNanos, () -> Turn.atEnd(() -> ended.complete(System.nanoTime())));
+          begun.set(System.nanoTime());
+        });
+    Await.until("the last timer has run", ended::isDone);
+    // After MAX_NANOS, Turn and TaskBatch can each cause another write.
+    long most = 1 + 2 * ((ended.join() - begun.get()) / TaskBatch.MAX_NANOS);
+    assertFalse(order.isEmpty());
+    assertTrue(order.size() <= most, () -> "%d writes; expected %d".formatted(order.size(), most));
+  }
+
+  @Test
   @DisplayName(
       "The scheduler ends a long-running batch of tasks even if more tasks are due, so that"
           + " outgoing messages are not delayed for long")
@@ -110,11 +140,15 @@ class SystemSchedulerTest {
   @DisplayName("The scheduler uses one timer for all tasks that are due at the same time")
   void sameMoment() {
     long atNanos = System.nanoTime() + Duration.ofHours(1).toNanos();
-    int others = scheduler.timerQueue().size();
     for (int election = 0; election < 3; election++) {
       scheduler.scheduleAt(atNanos, () -> {});
     }
-    assertEquals(1, scheduler.timerQueue().size() - others);
+    // The periodic task is not counted, because it leaves the queue whenever it runs.
+    assertEquals(
+        1,
+        scheduler.timerQueue().stream()
+            .filter(task -> ((Delayed) task).getDelay(TimeUnit.MINUTES) > 0)
+            .count());
   }
 
   @Test
@@ -137,7 +171,9 @@ class SystemSchedulerTest {
             return 0;
           }
         };
-    // The queue of the timer compares while it holds its lock.
+    // The queue of the timer compares while it holds its lock. This task keeps the queue from being
+    // empty while the periodic task runs.
+    scheduler.schedule(Duration.ofHours(1).toNanos(), () -> {});
     Thread holder =
         Thread.ofPlatform().start(() -> assertTrue(scheduler.timerQueue().contains(compared)));
     awaitQuietly(held);

@@ -16,30 +16,27 @@ import io.github.election4j.ElectionException;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
-import io.github.election4j.spi.NonBlockingTransport;
-import io.github.election4j.spi.ReplyReceiver;
-import io.github.election4j.spi.RequestHandler;
-import io.github.election4j.spi.Transport;
-import io.github.election4j.spi.TransportContext;
-import io.github.election4j.spi.TransportProvider;
-import io.github.election4j.spi.Turn;
+import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
-import io.github.election4j.wire.Request;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -196,90 +193,57 @@ class SideBySideTest {
     assertTrue(ended.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
   }
 
-  /** Counts the groups that send heartbeats in one turn of the timer. */
-  private static final class CountedBeats {
-
-    private final Set<String> beating = new HashSet<>();
-    private final AtomicInteger most = new AtomicInteger();
-    private final Runnable endOfTurn = this::endTurn;
-
-    private void endTurn() {
-      most.accumulateAndGet(beating.size(), Math::max);
-      beating.clear();
-    }
-
-    TransportProvider over(TransportProvider provider) {
-      return new TransportProvider() {
-        @Override
-        public String name() {
-          return "counted";
-        }
-
-        @Override
-        public Transport open(TransportContext context) throws IOException {
-          return new Counted(context.group(), provider.open(context));
-        }
-      };
-    }
-
-    private final class Counted implements NonBlockingTransport {
-
-      private final String group;
-      private final Transport transport;
-
-      Counted(String group, Transport transport) {
-        this.group = group;
-        this.transport = transport;
-      }
-
-      @Override
-      public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
-        boolean onTimer = Thread.currentThread().getName().equals("election-timer");
-        if (onTimer && request instanceof Heartbeat) {
-          beating.add(group);
-          Turn.atEnd(endOfTurn);
-        }
-        Thread.startVirtualThread(
-            () -> {
-              try {
-                receiver.replied(transport.call(member, request, timeout));
-              } catch (IOException | InterruptedException failed) {
-                receiver.failed(new IOException(failed));
-              }
-            });
-      }
-
-      @Override
-      public void serve(RequestHandler handler) {
-        transport.serve(handler);
-      }
-
-      @Override
-      public void close() {
-        transport.close();
-      }
-    }
-  }
-
+  /** {@code SystemSchedulerTest} checks that the tasks of one wake-up run in one batch. */
   @Test
   @DisplayName(
       "The leaders of many groups in one process send their heartbeats in one batch, so that the"
           + " transport can write them together")
   void beatTogether() {
-    CountedBeats beats = new CountedBeats();
-    List<Election> elections =
-        Election.startAll(
-            IntStream.range(0, GROUPS)
-                .boxed()
-                .flatMap(
-                    group ->
-                        ALL.stream()
-                            .map(
-                                id ->
-                                    member(id, group, ALL)
-                                        .transport(beats.over(networks.get(group).transport()))))
-                .toList());
-    Await.until("all beat together", () -> beats.most.get() == GROUPS, beats.most::get);
-    Election.closeAll(elections);
+    ManualPlatform platform = ManualPlatform.withoutStepThread();
+    CoreElectionEngine engine = new CoreElectionEngine(new HostRegistry(platform));
+    Map<String, Set<String>> groupsByWakeUp = new ConcurrentHashMap<>();
+    Consumer<String> onHeartbeat =
+        group ->
+            groupsByWakeUp.computeIfAbsent(platform.wakeUp(), any -> new HashSet<>()).add(group);
+    Duration interval = SETTINGS.timing().heartbeatInterval();
+    List<Election> elections = new ArrayList<>();
+    try {
+      for (int group = 0; group < GROUPS; group++) {
+        elections.add(engine.start(withGrantingPeers("g" + group, onHeartbeat)));
+        // The groups start at times that are spread over a whole interval.
+        platform.elapse(interval.dividedBy(GROUPS));
+      }
+      platform.elapse(interval.multipliedBy(20));
+      groupsByWakeUp.clear();
+
+      platform.elapse(interval.multipliedBy(10));
+
+      assertEquals(
+          Collections.nCopies(10, GROUPS),
+          groupsByWakeUp.values().stream().map(Set::size).toList());
+    } finally {
+      Election.closeAll(elections);
+    }
+  }
+
+  /** A member whose peers grant each request at once, on the thread that sends the request. */
+  private static ElectionPlan withGrantingPeers(String group, Consumer<String> onHeartbeat) {
+    PlayedPeers peers =
+        new PlayedPeers() {
+          @Override
+          void onSent(Sent sent) {
+            if (sent.request() instanceof Heartbeat) {
+              onHeartbeat.accept(group);
+            }
+            sent.receiver().replied(sent.grant());
+          }
+        };
+    return new ElectionPlan(
+        PlayedPeers.MEMBERS.getFirst(),
+        PlayedPeers.MEMBERS,
+        SETTINGS.withGroup(group),
+        new ElectionPlan.Seams(peers, new ElectionPlan.Storage.Volatile()),
+        new ElectionPlan.UserCode(
+            List.of(), ElectionPlan.UserThreads.VIRTUAL, Optional.empty(), false, List.of()));
   }
 }
