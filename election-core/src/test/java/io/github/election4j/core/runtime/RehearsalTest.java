@@ -14,6 +14,7 @@ import io.github.election4j.ElectionStatus;
 import io.github.election4j.Member;
 import io.github.election4j.Recovered;
 import io.github.election4j.Role;
+import io.github.election4j.core.app.ElectionThreads;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
@@ -66,6 +67,11 @@ class RehearsalTest {
   /** The member of the rehearsal, once it has started. */
   private final List<Election> rehearsing = new CopyOnWriteArrayList<>();
 
+  /**
+   * The threads that have run this test's rehearsals. Other tests have threads of the same name.
+   */
+  private final List<Thread> threads = new CopyOnWriteArrayList<>();
+
   private ElectionPlan.UserCode users(boolean rehearse) {
     return new ElectionPlan.UserCode(
         List.of(recorder), ElectionPlan.UserThreads.VIRTUAL, Optional.empty(), rehearse, List.of());
@@ -102,6 +108,7 @@ class RehearsalTest {
     public Election start(ElectionPlan plan) {
       assertFalse(plan.users().rehearse());
       assertEquals(List.of(), plan.users().observers());
+      threads.add(Thread.currentThread());
       onStart.run();
       Election started = engine.start(plan);
       rehearsing.add(started);
@@ -121,11 +128,11 @@ class RehearsalTest {
     Await.until(
         "the rehearsal is over",
         () -> rehearsing.stream().allMatch(each -> each.status().role() == Role.CLOSED));
-    Await.until(
-        "its threads have ended",
-        () ->
-            Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().startsWith("election-rehearsal")));
+    Await.until("its thread has ended", () -> threads.stream().noneMatch(Thread::isAlive));
+    for (Election member : rehearsing) {
+      ElectionThreads own = ((DefaultElection) member).parts().threads();
+      Await.until("its member's threads have ended", own.terminated()::isDone, own::running);
+    }
   }
 
   @Test
@@ -139,6 +146,7 @@ class RehearsalTest {
     Await.until("its member has ended", () -> status().role() == Role.CLOSED);
     assertTrue(
         status().counters().elections().won() >= 4, () -> "elections won: " + status().counters());
+    Await.until("the listener is told", () -> !recorder.events(LeadershipGained.class).isEmpty());
     assertEquals(1, recorder.events(LeadershipGained.class).size(), recorder::toString);
     prepare(() -> {});
     assertNoRehearsal(1);
