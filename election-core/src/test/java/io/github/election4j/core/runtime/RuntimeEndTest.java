@@ -17,7 +17,10 @@ import io.github.election4j.ElectionEvent.LeadershipLost;
 import io.github.election4j.ElectionEvent.Stopped;
 import io.github.election4j.ElectionException;
 import io.github.election4j.ElectionSettings;
+import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.testkit.Await;
 import java.time.Duration;
 import java.util.List;
@@ -270,9 +273,19 @@ class RuntimeEndTest {
     TestStore store = new TestStore();
     store.fail();
     HangingTransport transport = new HangingTransport();
-    ElectionBuilder builder =
-        Election.builder("never").member("never", "never").transport(transport).voteStore(store);
-    ElectionException refused = assertThrows(ElectionException.class, builder::start);
+    Member self = Member.of("never", "never");
+    ElectionPlan plan =
+        new ElectionPlan(
+            self,
+            List.of(self),
+            QUICK,
+            new ElectionPlan.Seams(transport, new ElectionPlan.Storage.Custom(store)),
+            new ElectionPlan.UserCode(
+                List.of(), ElectionPlan.UserThreads.VIRTUAL, Optional.empty(), false, List.of()));
+    // On a real clock, the start would stop waiting for the write after an election timeout.
+    CoreElectionEngine engine = new CoreElectionEngine(new HostRegistry(new ManualPlatform()));
+
+    ElectionException refused = assertThrows(ElectionException.class, () -> engine.start(plan));
     assertTrue(refused.getMessage().contains("no space left"), refused.getMessage());
     assertTrue(store.isClosed());
     assertEquals(0, transport.open());
