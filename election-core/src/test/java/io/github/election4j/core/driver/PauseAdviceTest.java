@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +42,6 @@ class PauseAdviceTest {
   private static final List<Member> MEMBERS =
       Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList();
 
-  @AutoClose private final InMemoryNetwork network = new InMemoryNetwork();
   private final Map<String, String> properties =
       new HashMap<>(Map.of("election.id", "a", "election.members", "a=a:1"));
 
@@ -131,8 +129,12 @@ class PauseAdviceTest {
 
   private VirtualCluster startCluster() throws ElectionException {
     ElectionBuilder builder = Election.builderFrom(properties, "election");
-    // Only a start checks all settings against each other.
-    builder.volatileVotes().rehearse(false).transport(network.transport()).start().close();
+    // Only a start checks all settings against each other. Each start has its own network, because
+    // a
+    // close that reaches its timeout returns while the address is still taken.
+    try (InMemoryNetwork network = new InMemoryNetwork()) {
+      builder.volatileVotes().rehearse(false).transport(network.transport()).start().close();
+    }
     StartOptions options = StartOptions.DEFAULTS.withStretchUpTo(builder.stretchUpTo());
     VirtualCluster cluster = VirtualCluster.of(MEMBERS, builder.settings(), options);
     cluster.startAll();
