@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -40,10 +39,7 @@ class ListenersTest {
   private final EventDispatcher listeners =
       new EventDispatcher(threads, SystemPlatform.INSTANCE, fixture.log());
 
-  @BeforeEach
-  void addOne() {
-    listeners.addListener(recorder);
-  }
+  private final Registration ofRecorder = listeners.addListener(recorder);
 
   @AfterEach
   void nothingIsLeft() {
@@ -186,6 +182,9 @@ class ListenersTest {
   void bounded() {
     CountDownLatch release = new CountDownLatch(1);
     Recorder told = heldBackBy(release);
+    // A listener that catches up just as the last event arrives can miss its EventsLeftOut.
+    ofRecorder.close();
+    Recorder other = heldBackBy(release);
     int many = 3 * Subscriber.MAX_QUEUED;
     List<ElectionEvent> kept = new ArrayList<>();
     for (int term = 1; term <= many; term++) {
@@ -208,10 +207,10 @@ class ListenersTest {
             .toList());
     long missed = missedBy(told);
     assertEquals(many + 1, missed + told.events(Warning.class).size());
-    Await.until("the other has caught up", () -> recorder.events().contains(LAST));
+    Await.until("the other has caught up", () -> other.events().contains(LAST));
     // The mark of the end is still queued while a listener handles the last event.
     Await.until("both listeners have ended", () -> threads.running().isEmpty());
-    assertEquals(new Events(0, missed + missedBy(recorder)), listeners.counters());
+    assertEquals(new Events(0, missed + missedBy(other)), listeners.counters());
     assertTrue(told.events(Warning.class).size() <= Subscriber.MAX_QUEUED + 1);
     assertEquals(LAST, told.events().getLast());
   }
