@@ -9,6 +9,8 @@ import io.github.election4j.testkit.Await;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.logging.Handler;
+import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
@@ -17,14 +19,31 @@ import java.util.logging.Logger;
  */
 public final class LoggedLines {
 
+  /** A logger without a strong reference can be collected, and then loses its level. */
+  private static final Logger CORE = coreLogger();
+
   private final Queue<String> lines = new ConcurrentLinkedQueue<>();
 
   public LoggedLines(MemberLog log) {
+    enableWarnings();
     log.setWording(
         line -> {
           lines.add(line);
           return line;
         });
+  }
+
+  /**
+   * Makes the log format each warning, without printing it. At a higher level, only the {@link
+   * RepeatFilter} would format a warning, and only until other tests have used up its topics.
+   */
+  private static void enableWarnings() {
+    if (!CORE.isLoggable(Level.WARNING)) {
+      for (Handler console : Logger.getLogger("").getHandlers()) {
+        console.setLevel(Level.SEVERE);
+      }
+      CORE.setLevel(Level.WARNING);
+    }
   }
 
   /** Returns the core's logger. Its level decides which lines are written, and so recorded. */
