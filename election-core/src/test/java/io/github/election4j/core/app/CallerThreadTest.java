@@ -11,11 +11,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.core.platform.SystemPlatform;
 import io.github.election4j.internal.work.TaskLauncher.Borrowed;
 import io.github.election4j.internal.work.ThreadTaskLauncher;
+import io.github.election4j.testkit.Await;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -81,6 +85,46 @@ class CallerThreadTest {
   }
 
   @Test
+  @DisplayName("An interrupt that begins after a task has returned does not reach the caller")
+  void tooLate() {
+    Borrowed run = borrow();
+    assertFalse(run.giveBack());
+    run.interrupt();
+    assertFalse(Thread.interrupted());
+  }
+
+  @Test
+  @DisplayName(
+      "If a task returns while its interrupt is being delivered, the caller's thread is not left"
+          + " interrupted")
+  void duringDelivery() throws Exception {
+    AtomicBoolean delivering = new AtomicBoolean();
+    AtomicBoolean returned = new AtomicBoolean();
+    FutureTask<Boolean> leftInterrupted =
+        new FutureTask<>(
+            () -> {
+              Borrowed run = borrow();
+              Thread interrupter = Thread.ofPlatform().daemon().start(run::interrupt);
+              Await.until("the delivery has begun", delivering::get);
+              run.giveBack();
+              returned.set(true);
+              Await.until("the delivery has ended", () -> !interrupter.isAlive());
+              return Thread.interrupted();
+            });
+    new Thread(leftInterrupted) {
+      @Override
+      public void interrupt() {
+        if (!delivering.getAndSet(true)) {
+          Await.until("the task returns", () -> getState() == State.WAITING || returned.get());
+        }
+        super.interrupt();
+      }
+    }.start();
+    assertFalse(leftInterrupted.get());
+  }
+
+  @Test
+  @Tag("real-time") // On a busy machine, each round waits for the time slices of other processes.
   @DisplayName(
       "Interrupting a task just as the task returns never leaves the caller's thread interrupted")
   void race() throws InterruptedException {
