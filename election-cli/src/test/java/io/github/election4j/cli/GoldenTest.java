@@ -258,6 +258,9 @@ class GoldenTest {
     List<String> member = List.of("--member", "a=" + address, "--timeout", "1m");
     try (Election election =
         StallProof.soleVoter("a").member("a", address).volatileVotes().start()) {
+      Await.until("it leads", election::isLeader);
+      // Waits for the last step of the bootstrap, which members add would otherwise print.
+      election.updateMembers(election.status().members(), Await.TIMEOUT);
       for (String line : ADMIN_COMMANDS.lines().toList()) {
         Await.until("it leads", election::isLeader);
         run(line.replace("ADDRESS", address), member, true);

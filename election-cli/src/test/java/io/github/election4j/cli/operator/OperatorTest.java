@@ -90,13 +90,17 @@ class OperatorTest {
 
   @Test
   @DisplayName("election transfer moves the leadership to the given member")
-  void transfers() {
+  void transfers() throws Exception {
     String other = FreePorts.nextAddress();
     try (Election a = startOfTwo("a", other);
         Election b = startOfTwo("b", other)) {
       Await.until(
           "one leads, and the other follows", () -> a.health().ready() && b.health().ready());
+      Election leader = a.isLeader() ? a : b;
       Election next = a.isLeader() ? b : a;
+      // Returns when both voters have confirmed the last configuration of the bootstrap. Until
+      // then, the leader refuses a transfer if the confirmation takes more than one heartbeat.
+      leader.updateMembers(leader.status().members(), Await.TIMEOUT);
       assertEquals(
           0,
           run("transfer", "--to", next.status().memberId(), "--member", "b=" + other),
