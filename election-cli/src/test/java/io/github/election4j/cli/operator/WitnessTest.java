@@ -119,7 +119,9 @@ class WitnessTest {
     assertNoCaution(ask("status"));
     start("a", "a", this::founder);
     start("b", "b", this::founder);
-    settleWithoutCaution();
+    // status --all can pass before the leader has recorded the witness's priority. A membership
+    // change at that moment would give the witness priority 1.
+    assertStillWitness();
   }
 
   private void settleWithoutCaution() {
@@ -199,6 +201,11 @@ class WitnessTest {
 
   private void assertStillWitness() {
     settleWithoutCaution();
+    awaitWitness();
+  }
+
+  /** Waits until the witness has received a configuration with its priority 0, in each group. */
+  private void awaitWitness() {
     for (Election election : requireNonNull(running.get("w"))) {
       Await.until(
           "it is a witness",
@@ -207,21 +214,37 @@ class WitnessTest {
     }
   }
 
+  /**
+   * This test depends on real time: the command omits the message if the leader's status after the
+   * change takes more than 2 s, whatever {@code --timeout} is. {@link #manyGroups} tests the same
+   * message without that limit.
+   */
   @Test
-  @DisplayName(
-      "A bare members add says that it resets a witness, and status warns until its advice is"
-          + " followed")
-  void bareAdd() {
+  @Tag("real-time")
+  @DisplayName("A bare members add says that it resets a witness")
+  void bareAddReports() {
     bootstrap();
 
     Result added = ask("members add " + entry("w"));
 
     assertEquals(0, added.status(), added::toString);
     assertWording("members: add resets a priority", added.messages());
+  }
+
+  @Test
+  @DisplayName("After a bare members add of a witness, status warns until its advice is followed")
+  void bareAdd() {
+    bootstrap();
+
+    Result added = ask("members add " + entry("w"));
+
+    assertEquals(0, added.status(), added::toString);
     String caution = awaitCaution();
     assertWording("status: a witness may lead", caution);
     Await.until("the check passes", () -> ask("status --all").status() == 0);
     follow(caution);
+    // A quorum completes the change, so the witness may still have the old configuration.
+    awaitWitness();
     assertStillWitness();
   }
 
@@ -270,6 +293,8 @@ class WitnessTest {
 
     Await.until("all groups warn", () -> awaitCaution().contains("in 3 of 3 groups"));
     follow(awaitCaution());
+    // A quorum completes the change, so the witness may still have the old configuration.
+    awaitWitness();
     assertStillWitness();
   }
 
