@@ -80,13 +80,17 @@ class MembersSubcommandTest {
 
   private void bootstrap(String... ids) {
     for (String id : ids) {
-      ElectionBuilder builder = StallProof.member(id);
-      for (String member : List.of("a", "b", "c")) {
-        builder.member(member, addresses.get(member));
-      }
-      // The higher priority makes member "a" the first leader.
-      start(id, builder.priority(id.equals("a") ? 9 : 2));
+      start(id, founder(id));
     }
+  }
+
+  private ElectionBuilder founder(String id) {
+    ElectionBuilder builder = StallProof.member(id);
+    for (String member : List.of("a", "b", "c")) {
+      builder.member(member, addresses.get(member));
+    }
+    // The higher priority makes member "a" the first leader.
+    return builder.priority(id.equals("a") ? 9 : 2);
   }
 
   private void join(String id) {
@@ -271,7 +275,12 @@ class MembersSubcommandTest {
     assertEquals(List.of("a", "b", "c"), members(leader));
   }
 
+  /**
+   * This test depends on real time: the command requests the removal if the leader's peer report
+   * does not arrive within the timeout. {@link RemovalTest} tests the same rule without a clock.
+   */
   @Test
+  @Tag("real-time")
   @DisplayName(
       "election members does not request the removal of a voter if the remaining voters could not"
           + " form a reachable majority")
@@ -312,7 +321,12 @@ class MembersSubcommandTest {
     assertEquals(List.of("a", "b", "d"), members(leader()));
   }
 
+  /**
+   * This test depends on real time: if the leader takes longer than the timeout to begin the
+   * request, the withdrawal overtakes the request, and the member is removed after all.
+   */
   @Test
+  @Tag("real-time")
   @DisplayName(
       "election members withdraws a request to remove a member if the leader does not complete the"
           + " removal before the timeout")
@@ -327,13 +341,18 @@ class MembersSubcommandTest {
 
   /**
    * Starts three members, and waits until member {@code a} leads. Members {@code b} and {@code c}
-   * are not eligible to lead.
+   * are not eligible to lead. The command's decisions depend on the leader's view of them, so this
+   * method also waits until the leader has recorded their replies.
    */
   private void bootstrapLedByA() {
-    bootstrap("a", "b", "c");
-    running.get("b").eligible(false);
-    running.get("c").eligible(false);
-    Await.until("a leads", () -> running.get("a").isLeader());
+    for (String id : List.of("a", "b", "c")) {
+      start(id, founder(id).eligible(id.equals("a")));
+    }
+    Election a = running.get("a");
+    Await.until("a leads", a::isLeader);
+    Await.until(
+        "a has recorded the priorities of b and c",
+        () -> a.status().members().stream().allMatch(member -> member.priority() > 1));
     Await.until(
         "all follow", () -> running.values().stream().allMatch(one -> one.health().ready()));
   }
