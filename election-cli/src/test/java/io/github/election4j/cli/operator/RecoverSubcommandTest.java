@@ -70,7 +70,16 @@ class RecoverSubcommandTest {
   }
 
   private Election start(ElectionBuilder builder, String id) {
-    return builder.transport("socket").rehearse(false).stateDirectory(folder.resolve(id)).start();
+    return configure(builder, id).start();
+  }
+
+  /** A close that times out returns before the port and the state directory are free. */
+  private ElectionBuilder configure(ElectionBuilder builder, String id) {
+    return builder
+        .transport("socket")
+        .rehearse(false)
+        .closeTimeout(Await.TIMEOUT)
+        .stateDirectory(folder.resolve(id));
   }
 
   private int recover(String... more) {
@@ -135,13 +144,10 @@ class RecoverSubcommandTest {
         Stream.of("mails", "orders", "sales")
             .map(
                 group ->
-                    Election.builder("a")
+                    configure(Election.builder("a"), "a")
                         .member("a", a)
                         .member("b", gone.getFirst())
-                        .group(group)
-                        .transport("socket")
-                        .rehearse(false)
-                        .stateDirectory(state))
+                        .group(group))
             .toList();
     Election.closeAll(Election.startAll(groups));
     assertEquals(1, recover("--members", "a=" + a));

@@ -14,6 +14,7 @@ import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Commands;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +54,8 @@ class RetireSubcommandTest {
                             .member("a", address)
                             .group("g" + number)
                             .transport("socket")
+                            // A close that times out returns before the state directory is free.
+                            .closeTimeout(Await.TIMEOUT)
                             .stateDirectory(state))
                 .toList()));
   }

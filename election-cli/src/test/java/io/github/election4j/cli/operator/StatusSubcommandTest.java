@@ -93,6 +93,8 @@ class StatusSubcommandTest {
             .transport("socket")
             .rehearse(false)
             .volatileVotes()
+            // A close that times out returns before the port is free for a restart.
+            .closeTimeout(Await.TIMEOUT)
             .electionTimeout(Duration.ofMillis(800), Duration.ofMillis(1200))
             .lease(Duration.ofMillis(800));
     addresses.forEach(builder::member);
@@ -143,12 +145,15 @@ class StatusSubcommandTest {
         () -> {
           output.reset();
           assertEquals(1, Commands.runPatiently(commandLine, words), this::text);
-          return text().lines().toList().getLast();
+          // The members reply at different times, so two may report leading during a failover.
+          long leaders = rows().stream().filter(row -> row.get(2).equals("1")).count();
+          return leaders == 1 ? text().lines().toList().getLast() : text();
         });
-    List<List<String>> rows =
-        text().lines().skip(1).limit(3).map(line -> List.of(line.split(" +"))).toList();
-    assertEquals(1, rows.stream().filter(row -> row.get(2).equals("1")).count(), this::text);
-    assertTrue(rows.stream().allMatch(row -> row.getLast().equals("1")), this::text);
+    assertTrue(rows().stream().allMatch(row -> row.getLast().equals("1")), this::text);
+  }
+
+  private List<List<String>> rows() {
+    return text().lines().skip(1).limit(3).map(line -> List.of(line.split(" +"))).toList();
   }
 
   @Test
