@@ -39,7 +39,17 @@ class MessageLoggersTest {
       "The command's loggers write each message to standard error as one line with the time,"
           + " level, logger name and cause")
   void writeLines() {
-    ByteArrayOutputStream written = new ByteArrayOutputStream();
+    Thread test = Thread.currentThread();
+    // The library's log thread may still be writing the lines of an earlier test's members.
+    ByteArrayOutputStream written =
+        new ByteArrayOutputStream() {
+          @Override
+          public synchronized void write(byte[] bytes, int offset, int length) {
+            if (Thread.currentThread().equals(test)) {
+              super.write(bytes, offset, length);
+            }
+          }
+        };
     PrintStream before = System.err;
     System.setErr(new PrintStream(written, true, StandardCharsets.UTF_8));
     try {

@@ -16,6 +16,7 @@ import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.transport.socket.SocketTransport;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.ControlRequest.StatusRequest;
@@ -137,6 +138,9 @@ class ClusterProcessTest {
       "On SIGTERM, the leader's process exits with status 0, and another member becomes the"
           + " leader with a higher term")
   void replaceALeaderThatEnds() throws Exception {
+    // After an unplanned failover, the two leaders' events could be read in the wrong order, and
+    // the history would then have no current leader.
+    timing.addAll(StallProof.OPTIONS);
     startAll();
     Tenure leader = awaitLeader(cluster.running());
     Process process = cluster.release(leader.leader());

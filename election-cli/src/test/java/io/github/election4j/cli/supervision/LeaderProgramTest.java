@@ -50,8 +50,9 @@ class LeaderProgramTest {
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env and false")
   void activeAfterBackOff(@TempDir Path state) throws Exception {
     List<String> calls = new CopyOnWriteArrayList<>();
+    // A pause beyond the grace period would report the program as stuck, which adds a call.
     LeaderProgram.Plan plan =
-        new LeaderProgram.Plan(List.of("false"), Duration.ofSeconds(1), true, true);
+        new LeaderProgram.Plan(List.of("false"), Duration.ofHours(1), true, true);
     OutputStream unread = OutputStream.nullOutputStream();
     try (Election member =
             Election.builder("a")
