@@ -491,6 +491,8 @@ class ElectionAutoConfigurationTest {
     return application.run(
         "--spring.config.location=" + folder.toUri(),
         "--spring.profiles.active=prod",
+        // A close that times out returns before the port is free for the next application.
+        "--election.close-timeout=1m",
         "--spring.main.banner-mode=off",
         "--logging.level.root=off");
   }

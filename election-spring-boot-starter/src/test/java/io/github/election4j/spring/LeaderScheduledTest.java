@@ -28,6 +28,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,8 @@ class LeaderScheduledTest {
 
   private final ManualElection manual = new ManualElection("own");
 
+  /** Also runs before each test, because a context does not wait for the thread when it closes. */
+  @BeforeEach
   @AfterEach
   void nothingKeepsTheJvmRunning() {
     Await.until("the thread has ended", () -> keepAliveThreads() == 0);

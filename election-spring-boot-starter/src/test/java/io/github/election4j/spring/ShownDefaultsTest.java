@@ -165,10 +165,11 @@ class ShownDefaultsTest {
   @DisplayName(
       "Giving a setting its shown default changes no effective value, with or without a scheduled"
           + " job, unless the setting's description says what changes")
-  void changesNothing(Shown shown, @TempDir Path state) {
+  void changesNothing(Shown shown, @TempDir Path folder) throws IOException {
     String key = shown.setting().key();
     Set<String> changed = new TreeSet<>();
     for (String value : shown.values()) {
+      Path state = Files.createTempDirectory(folder, "state");
       changed.addAll(changedBy(shown.place(), key, value, state));
     }
     // A phrase gives several values, and only one of them can be the setting's own value.
@@ -197,14 +198,18 @@ class ShownDefaultsTest {
     assertTrue(Settings.ALL.stream().map(Setting::key).toList().containsAll(EXCEPTIONS.keySet()));
   }
 
-  /** Returns the words for the effective values that differ if the setting is given. */
+  /**
+   * Returns the words for the effective values that differ if the setting is given. A given value
+   * can shorten the close timeout so that a pause outlasts it, and the member then still holds its
+   * port and its state directory. No later member may use them.
+   */
   private static Set<String> changedBy(Place place, String key, String value, Path state) {
-    String address = "127.0.0.1:" + FreePorts.next();
     Map<String, String> persistent =
-        Map.of("id", "a", "member", "a=" + address, "state", state.toString());
+        Map.of("id", "a", "member", "a=" + FreePorts.nextAddress(), "state", state.toString());
     Set<String> changed = new TreeSet<>();
     List<ConfigurationException> refusals = new ArrayList<>();
-    for (Map<String, String> base : List.of(persistent, Map.of("replicas", address))) {
+    for (Map<String, String> base :
+        List.of(persistent, Map.of("replicas", FreePorts.nextAddress()))) {
       Map<String, Object> before = effective(builder(place, base));
       Map<String, String> given = new HashMap<>(base);
       given.put(key, value);
