@@ -36,6 +36,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Level;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -411,28 +412,13 @@ class SameAsScheduledTest {
   @DisplayName(
       "The starter suggests election.standalone if a replica is waiting for other replicas, but"
           + " not if the replica's port is in use")
-  void standalone() throws IOException {
-    List<String> lines = new CopyOnWriteArrayList<>();
-    String own = FreePorts.nextAddress();
-    String[] arguments = {
-      "--election.replicas=" + own + "," + FreePorts.nextAddress(),
-      "--election.replica-address=" + own
-    };
+  void standalone() {
+    String[] arguments = firstOfTwoReplicas();
     try (ConfigurableApplicationContext application =
-        new JobApplication(Listed.class)
-            .withLog(Loggers.CORE, Level.INFO, lines::add)
-            .run(arguments)) {
-      Await.until(
-          "it says so",
-          () ->
-              lines.stream()
-                  .anyMatch(
-                      line ->
-                          line.contains("replicas to start")
-                              && line.contains("election.standalone")),
-          () -> lines);
-      assertTrue(application.getBean(Election.class).health().live());
-
+        new JobApplication(Listed.class).run(arguments)) {
+      Election election = application.getBean(Election.class);
+      Await.until("it says so", () -> advises(election.health().detail()), election::health);
+      assertTrue(election.health().live());
       Exception failure =
           assertThrows(
               Exception.class, () -> new JobApplication(Listed.class).run(arguments).close());
@@ -440,6 +426,37 @@ class SameAsScheduledTest {
       // A port is also busy in a rolling restart, where that advice would be dangerous.
       assertFalse(failure.getMessage().contains("election.standalone"), failure::getMessage);
     }
+  }
+
+  /**
+   * This test depends on real time: the line is logged once, after a second, and lacks the advice
+   * if the member's start has not returned by then.
+   */
+  @Test
+  @Tag("real-time")
+  @DisplayName("The log of a replica that waits for other replicas suggests election.standalone")
+  void standaloneInLog() {
+    List<String> lines = new CopyOnWriteArrayList<>();
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Listed.class)
+            .withLog(Loggers.CORE, Level.INFO, lines::add)
+            .run(firstOfTwoReplicas())) {
+      Await.until(
+          "it says so", () -> lines.stream().anyMatch(SameAsScheduledTest::advises), () -> lines);
+      assertTrue(application.getBean(Election.class).health().live());
+    }
+  }
+
+  private static String[] firstOfTwoReplicas() {
+    String own = FreePorts.nextAddress();
+    return new String[] {
+      "--election.replicas=" + own + "," + FreePorts.nextAddress(),
+      "--election.replica-address=" + own
+    };
+  }
+
+  private static boolean advises(String text) {
+    return text.contains("replicas to start") && text.contains("election.standalone");
   }
 
   @ParameterizedTest
