@@ -118,6 +118,12 @@ class ShownDefaultsTest {
       return byDefault.contains(" ");
     }
 
+    /** The description, with that of the timing if it refers to it. */
+    String fullDescription() {
+      boolean refers = description.matches(".*\\(see \\S*timing\\).*");
+      return description + (refers ? Settings.named("timing").orElseThrow().help() : "");
+    }
+
     /** A reader takes a switch without a default to be off. */
     List<String> values() {
       if (isPhrase()) {
@@ -180,7 +186,7 @@ class ShownDefaultsTest {
     assertEquals(new TreeSet<>(EXCEPTIONS.getOrDefault(key, Set.of())), changed, shown::toString);
     assertEquals(
         List.of(),
-        changed.stream().filter(word -> !shown.description().contains(word)).toList(),
+        changed.stream().filter(word -> !shown.fullDescription().contains(word)).toList(),
         () -> shown + ": the description does not say that these change");
   }
 

@@ -130,8 +130,7 @@ class PauseAdviceTest {
   private VirtualCluster startCluster() throws ElectionException {
     ElectionBuilder builder = Election.builderFrom(properties, "election");
     // Only a start checks all settings against each other. Each start has its own network, because
-    // a
-    // close that reaches its timeout returns while the address is still taken.
+    // a close that reaches its timeout returns while the address is still taken.
     try (InMemoryNetwork network = new InMemoryNetwork()) {
       builder.volatileVotes().rehearse(false).transport(network.transport()).start().close();
     }
