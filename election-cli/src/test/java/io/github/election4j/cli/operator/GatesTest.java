@@ -129,7 +129,7 @@ class GatesTest {
       }
     }
     await(0, "a", "status --all --json" + ALL);
-    assertFalse(text().contains("caution"), this::text);
+    assertFalse(text().contains("bootstrap"), this::text);
 
     for (String id : List.of("b", "c")) {
       await(0, "a", "members add " + id + "=" + addresses.get(id) + ALL);
@@ -149,7 +149,7 @@ class GatesTest {
     members.get("ah").close();
     members.put("ah", withoutMembers("a", "h", "a").joining(addresses.get("a")).start());
     await(0, "a", "status --all --json --group h");
-    assertFalse(text().contains("caution"), this::text);
+    assertFalse(text().contains("bootstrap"), this::text);
   }
 
   @Test
