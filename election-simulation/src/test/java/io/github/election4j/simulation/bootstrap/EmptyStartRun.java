@@ -136,6 +136,9 @@ public final class EmptyStartRun extends GrowingCluster {
     maybeStretch();
     lost.forEach(SimulatedNode::wipeDisk);
     if (evidence) {
+      // A connection ends after its last message. A later message would withdraw the suspicion, and
+      // the simulated transport would never reconnect.
+      pass(MAX_DELAY_NANOS);
       intact.forEach(
           peer -> lost.forEach(node -> peer.deliver(new Input.PeerSuspected(node.id()))));
     }

@@ -32,12 +32,15 @@ abstract class GrowingCluster extends PlayedCluster {
   /** The longest election timeout at the ceiling. */
   static final long STRETCHED_UNIT = STRETCHING.stretched(UNIT, STRETCHING.maxPromiseNanos());
 
+  /** The longest time that a message is under way. */
+  static final long MAX_DELAY_NANOS = 2 * Nanos.MILLISECOND;
+
   private static final long MAX_RECOVERY_NANOS = 15 * STRETCHED_UNIT;
 
   final SplittableRandom random;
 
   GrowingCluster(List<Member> members, SplittableRandom random) {
-    super(alike(members, STRETCHING), 2 * Nanos.MILLISECOND, random, true);
+    super(alike(members, STRETCHING), MAX_DELAY_NANOS, random, true);
     this.random = random;
   }
 
