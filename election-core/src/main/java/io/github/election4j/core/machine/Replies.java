@@ -85,9 +85,10 @@ final class Replies {
       return;
     }
     if (reply.header().verdict() != Verdict.UNAVAILABLE) {
-      // Record the peer's incarnation, unless the peer replied UNAVAILABLE: such a peer may not
-      // have persisted its incarnation yet.
-      state.recordIncarnation(reply.header().sender(), true);
+      // A peer that replies UNAVAILABLE may not have persisted its incarnation yet. The leader's
+      // incarnation is taken only from its requests, which DuplicatePeerCheck examines. Otherwise
+      // a copy that answers at the leader's address would make this node refuse the real leader.
+      state.recordIncarnation(reply.header().sender(), !state.isLeader(input.peer()));
     }
     duplicateSelfCheck.onReply(reply, nowNanos);
     if (state.isEnded()) {

@@ -55,6 +55,24 @@ class DuplicateProcessTest {
 
   @Test
   @DisplayName(
+      "A follower keeps its leader if a second process with the leader's id answers a poll")
+  void laterStartAnswersPoll() {
+    MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
+    a.heartbeat("b", 1);
+    a.step(new Input.PeerReconnected("b"));
+    PeerRequest poll = a.lastCall("b", PeerRequest.PreVoteRequest.class);
+    Sender later = new Sender("b", 2, a.peer("b").identity());
+
+    a.reply(
+        poll,
+        new PeerReply.PreVoteReply(
+            new ReplyHeader(later, 1, poll.header().round(), Verdict.TERM_NOT_NEWER, Hints.NONE)));
+
+    assertTrue(a.heartbeat("b", 1).granted());
+  }
+
+  @Test
+  @DisplayName(
       "A member that restarts immediately is not reported as a duplicate of its old process")
   void startedAgainAtOnce() {
     // Otherwise a member with shorter timeouts than the voter's would fail as a supposed copy.
