@@ -73,7 +73,7 @@ class ShutdownLogTest {
     assertCount(1, HAND_OVER, lines);
     assertCount(1, OVERRUN, lines);
     assertCount(1, "raise task-grace (--grace)", lines);
-    assertCount(1, "raise closeTimeout (--grace)", lines);
+    assertCount(1, "raise closeTimeout (with a program, --grace)", lines);
     assertCount(1, LEFT_BEHIND, lines);
   }
 
