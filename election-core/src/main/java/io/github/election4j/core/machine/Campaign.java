@@ -420,7 +420,7 @@ final class Campaign {
             round,
             state.randomDeadline(nowNanos),
             Set.of(),
-            nowNanos + state.promises().remainingToOthers(state.self, nowNanos),
+            nowNanos + state.promises().remainingToOthers(state.sender(), nowNanos),
             promiseNanos);
     state.become(candidate, cause, reason);
     requestVotes(candidate, nowNanos);

@@ -322,7 +322,7 @@ final class LeaderDuties {
    */
   void promiseForStoppedBeats(long nowNanos) {
     if (stoppedPromiseNanos > state.promiseInForceNanos() && state.role() instanceof Leader) {
-      state.promise(state.term(), state.self, nowNanos, stoppedPromiseNanos);
+      state.promise(state.term(), state.sender(), nowNanos, stoppedPromiseNanos);
     }
     stoppedPromiseNanos = 0;
   }

@@ -5,6 +5,7 @@
 package io.github.election4j.core.machine;
 
 import io.github.election4j.wire.PeerRequest.Release;
+import io.github.election4j.wire.Sender;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,7 +28,7 @@ record Promises(
    * the full length of the promise, which the voter must assume to be outstanding again if it
    * restarts.
    */
-  record Promise(long term, String holder, long untilNanos, long lengthNanos) {}
+  record Promise(long term, Sender holder, long untilNanos, long lengthNanos) {}
 
   /**
    * Returns the promises of a voter that has just restarted. Safety: individual promises are not
@@ -44,7 +45,7 @@ record Promises(
    * Adds a promise for {@code term}, or extends the existing promise for that term. An existing
    * promise is never shortened.
    */
-  Promises with(long term, String holder, long nowNanos, long promiseNanos) {
+  Promises with(long term, Sender holder, long nowNanos, long promiseNanos) {
     long until = nowNanos + promiseNanos;
     long length = promiseNanos;
     List<Promise> kept = List.of();
@@ -77,20 +78,21 @@ record Promises(
         outstanding.stream()
             .filter(
                 promise ->
-                    promise.term != release.term() || !promise.holder.equals(release.leader()))
+                    promise.term != release.term() || !promise.holder.id().equals(release.leader()))
             .toList();
     return new Promises(kept, beforeRestartUntilNanos, beforeRestartLengthNanos);
   }
 
   /**
-   * Returns the time until all promises to members other than {@code node} have expired, or 0 if no
-   * such promise is outstanding.
+   * Returns the time until all promises to processes other than {@code candidate} have expired, or
+   * 0. Safety: another incarnation of the candidate counts, because it may be an active copy.
    */
-  long remainingToOthers(String node, long nowNanos) {
+  long remainingToOthers(Sender candidate, long nowNanos) {
     long remaining =
         beforeRestartLengthNanos > 0 ? Math.max(0, beforeRestartUntilNanos - nowNanos) : 0;
     for (Promise promise : outstanding) {
-      if (!promise.holder.equals(node)) {
+      Sender holder = promise.holder;
+      if (!holder.id().equals(candidate.id()) || holder.incarnation() != candidate.incarnation()) {
         remaining = Math.max(remaining, promise.untilNanos - nowNanos);
       }
     }

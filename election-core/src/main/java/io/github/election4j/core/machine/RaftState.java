@@ -432,7 +432,7 @@ final class RaftState {
   void promiseToSelf(long nowNanos) {
     long promise = Math.max(neededPromiseNanos(), promiseInForceNanos);
     if (promise > settings.promiseNanos()) {
-      promise(term(), self, nowNanos, promise);
+      promise(term(), sender(), nowNanos, promise);
     } else {
       forgetLongPromises(nowNanos);
     }
@@ -450,7 +450,7 @@ final class RaftState {
       promises =
           leading.lease().equals(Lease.NONE)
               ? promises.released(new Release(self, term()))
-              : promises.with(term(), self, nowNanos, promiseInForceNanos);
+              : promises.with(term(), sender(), nowNanos, promiseInForceNanos);
     }
   }
 
@@ -563,7 +563,7 @@ final class RaftState {
     leader = Optional.empty();
   }
 
-  void promise(long term, String holder, long nowNanos, long promiseNanos) {
+  void promise(long term, Sender holder, long nowNanos, long promiseNanos) {
     promises = promises.with(term, holder, nowNanos, promiseNanos);
     durable.raiseLongestPromise(promiseNanos, settings.storedNanos(promiseNanos));
     forgetLongPromises(nowNanos);

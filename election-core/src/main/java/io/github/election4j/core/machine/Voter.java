@@ -239,15 +239,12 @@ final class Voter {
     if (verdict != Verdict.GRANTED) {
       return refuse(request, verdict, nowNanos);
     }
-    String candidate = request.header().sender().id();
-    request
-        .release()
-        .filter(candidateRelease -> candidateRelease.term() < state.term())
-        .ifPresent(state::acceptRelease);
+    Sender candidate = request.header().sender();
+    request.release().filter(given -> given.term() < state.term()).ifPresent(state::acceptRelease);
     long remaining = state.promises().remainingToOthers(candidate, nowNanos);
     state.useTimesOf(request.promiseNanos());
     state.promise(state.term(), candidate, nowNanos, request.promiseNanos());
-    granted = Optional.of(new GrantedVote(state.term(), request.header().sender().incarnation()));
+    granted = Optional.of(new GrantedVote(state.term(), candidate.incarnation()));
     return new VoteReply(senders.header(request, Verdict.GRANTED, nowNanos), remaining);
   }
 
@@ -317,7 +314,7 @@ final class Voter {
     state.forgetRelease();
     state.useTimesOf(request.promiseNanos());
     stepDown.follow(leader.id(), nowNanos);
-    state.promise(state.term(), leader.id(), nowNanos, request.promiseNanos());
+    state.promise(state.term(), leader, nowNanos, request.promiseNanos());
   }
 
   /**

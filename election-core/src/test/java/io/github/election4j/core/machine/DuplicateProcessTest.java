@@ -100,6 +100,27 @@ class DuplicateProcessTest {
 
   @Test
   @DisplayName(
+      "A voter reports its promise to one process to another process with the same id, because the"
+          + " first may be active")
+  void promiseToAnotherStart() {
+    MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
+    assertTrue(a.askVote("b", 1).granted());
+    a.pass(40);
+    RequestHeader later = new RequestHeader(new Sender("b", 2, a.peer("b").identity()), 2, 1);
+    long promise = MachineDriver.PROMISE * MachineDriver.MILLISECOND;
+
+    PeerReply.VoteReply reply =
+        (PeerReply.VoteReply)
+            a.request(
+                new PeerRequest.VoteRequest(later, a.configuration(), promise, Optional.empty()),
+                ELSEWHERE);
+
+    assertTrue(reply.granted());
+    assertEquals(promise - 40 * MachineDriver.MILLISECOND, reply.remainingPromiseNanos());
+  }
+
+  @Test
+  @DisplayName(
       "A process started on a copied state directory fails once a quorum has reported it as a"
           + " duplicate for longer than a restart takes")
   void copyEnds() {

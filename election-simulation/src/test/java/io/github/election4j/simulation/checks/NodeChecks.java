@@ -377,10 +377,10 @@ public record NodeChecks(
       }
     }
 
-    public long remainingToOthers(int candidate, long nowNanos) {
+    public long remainingToOthers(Holder candidate, long nowNanos) {
       long remaining = 0;
       for (Promise promise : promises) {
-        if (promise.holder.node() != candidate) {
+        if (!promise.holder.equals(candidate)) {
           remaining = Math.max(remaining, promise.untilNanos - nowNanos);
         }
       }

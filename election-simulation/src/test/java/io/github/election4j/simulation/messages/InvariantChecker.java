@@ -306,7 +306,7 @@ public final class InvariantChecker implements Watch {
 
   @Override
   public long promisedToOthers(int node, PeerRequest request, long nowNanos) {
-    int asking = roster.index(request.header().sender().id());
+    PromiseBook.Holder asking = holder(request.header().sender());
     return nodes.get(node).promises().remainingToOthers(asking, nowNanos);
   }
 
