@@ -353,7 +353,7 @@ final class Image {
             "zip-9",
             "--output",
             image.toString());
-    System.out.print(output);
+    System.err.print(output); // On another stream, Maven could mix it into the line of NO_JMODS.
     if (exit != 0) {
       // Check this only after a failure, because some JDKs can link without jmods (JEP 493).
       String jdk = System.getProperty("java.home");

@@ -58,10 +58,14 @@ class ImageBuildProcessTest {
         chmod -R u+w jdk
         echo >> jdk/conf/security/java.security
         """);
-    assertEquals(1, link(folder.resolve("jdk")).start().waitFor());
+    Path errors = folder.resolve("errors.log");
+    ProcessBuilder link = link(folder.resolve("jdk")).redirectErrorStream(false);
+    assertEquals(1, link.redirectError(errors.toFile()).start().waitFor());
 
-    String last = lastLineAfterMavenPrints(Files.readString(folder.resolve("link.log")));
+    String last = lastLineAfterMavenPrints(Files.readString(errors));
 
+    // Maven may interleave the two streams in the middle of a line.
+    assertTrue(Files.readAllLines(errors).stream().anyMatch(line -> line.startsWith("Error")));
     assertTrue(last.contains("java-" + Runtime.version().feature() + "-openjdk-jmods"), last);
     assertTrue(last.contains("jlink reported: Error"), last);
   }
