@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A voter's outstanding promises. Until a promise to one member expires on the voter's clock, the
- * voter helps no other member to become active (design, section 4 rule 1, Promise). The voter may
- * still vote for another member, but that member must then wait for the promise to expire.
+ * A voter's outstanding promises. Until a promise to one process expires on the voter's clock, the
+ * voter helps no other process to become active (design, section 4 rule 1, Promise). The voter may
+ * still vote for another process, but that process must then wait for the promise to expire.
  * Immutable.
  *
  * <p>A promise made before the voter's last restart may be outstanding until {@code
