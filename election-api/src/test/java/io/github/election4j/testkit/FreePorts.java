@@ -7,6 +7,7 @@ package io.github.election4j.testkit;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
@@ -39,6 +40,11 @@ public final class FreePorts {
   private static final AtomicInteger TAKEN = new AtomicInteger();
 
   private FreePorts() {}
+
+  /** Whether this machine has the IPv6 loopback address {@code ::1}. */
+  public static boolean hasIpv6() throws IOException {
+    return NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null;
+  }
 
   /**
    * Returns a port that is not in use. The same port is returned again only after about 1,000 other

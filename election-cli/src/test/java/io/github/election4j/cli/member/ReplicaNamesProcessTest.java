@@ -16,8 +16,6 @@ import io.github.election4j.cli.testkit.Golden;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -164,7 +162,9 @@ class ReplicaNamesProcessTest {
   }
 
   @Test
-  @EnabledIf(value = "hasIpv6", disabledReason = "needs the address ::1")
+  @EnabledIf(
+      value = "io.github.election4j.testkit.FreePorts#hasIpv6",
+      disabledReason = "needs the address ::1")
   @DisplayName(
       "A replica with an IPv6 address becomes the leader although the DNS name in --replicas"
           + " resolves to both IPv4 and IPv6 addresses")
@@ -193,9 +193,5 @@ class ReplicaNamesProcessTest {
       String log = replica.awaitEnd().messages().toString();
       assertTrue(log.contains("member=" + address) && !log.contains(id), log);
     }
-  }
-
-  static boolean hasIpv6() throws IOException {
-    return NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null;
   }
 }

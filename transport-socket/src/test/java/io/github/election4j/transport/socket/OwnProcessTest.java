@@ -12,9 +12,6 @@ import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.log.Log;
 import java.io.BufferedReader;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,13 +39,10 @@ class OwnProcessTest {
     }
   }
 
-  /** A JVM on a machine without IPv6 resolves no name to an IPv6 address. */
-  static boolean hasIpv6() throws IOException {
-    return NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null;
-  }
-
   @Test
-  @EnabledIf(value = "hasIpv6", disabledReason = "needs the address ::1")
+  @EnabledIf(
+      value = "io.github.election4j.testkit.FreePorts#hasIpv6",
+      disabledReason = "needs the address ::1")
   @DisplayName("findLeader() asks the IPv6 address of a dual-stack name too")
   void dualStack(@TempDir Path folder) throws Exception {
     Path hosts = Files.write(folder.resolve("hosts"), List.of("127.0.0.1 dual", "::1 dual"));
