@@ -353,7 +353,7 @@ final class Image {
             "zip-9",
             "--output",
             image.toString());
-    System.err.print(output); // On another stream, Maven could mix it into the line of NO_JMODS.
+    System.err.print(output); // Same stream as NO_JMODS, because Maven interleaves the two streams.
     if (exit != 0) {
       // Check this only after a failure, because some JDKs can link without jmods (JEP 493).
       String jdk = System.getProperty("java.home");

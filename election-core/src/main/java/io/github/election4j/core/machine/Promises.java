@@ -84,8 +84,8 @@ record Promises(
   }
 
   /**
-   * Returns the time until all promises to processes other than {@code candidate} have expired, or
-   * 0. Safety: another incarnation of the candidate counts, because it may be an active copy.
+   * Returns the time until all promises to processes other than {@code candidate} have expired.
+   * Safety: this includes the candidate's other incarnations, which may be active copies.
    */
   long remainingToOthers(Sender candidate, long nowNanos) {
     long remaining =
