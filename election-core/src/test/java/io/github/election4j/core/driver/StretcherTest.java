@@ -12,6 +12,7 @@ import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.spi.StartOptions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -87,6 +88,34 @@ class StretcherTest {
     pass(Duration.ofSeconds(40));
     assertEquals(Timing.LOCAL, leader.driver.times().timing());
     assertEquals(1, leaderships());
+  }
+
+  @Test
+  @DisplayName("If the delays change while the driver applies a length, the newer length counts")
+  void newerLengthCounts() {
+    List<Long> chosen = new ArrayList<>();
+    leader.onStretched =
+        times -> {
+          chosen.add(times.promiseNanos());
+          if (chosen.size() == 1) {
+            startElections(100);
+          }
+        };
+    // The driver's check at each whole second must notice the first delay before any input does.
+    pass(Duration.ofSeconds(1).minusNanos(1));
+    startElections(50);
+
+    pass(Duration.ofSeconds(2));
+
+    assertEquals(2, chosen.size(), chosen::toString);
+    assertEquals(chosen.getLast(), leader.driver.times().promiseNanos());
+  }
+
+  /** Each election of the leader's process adds to the delay that the process expects. */
+  private void startElections(int count) {
+    for (int i = 0; i < count; i++) {
+      leader.environment.delays().onElectionStarted();
+    }
   }
 
   @Test

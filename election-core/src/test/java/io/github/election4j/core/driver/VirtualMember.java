@@ -11,6 +11,7 @@ import io.github.election4j.Registration;
 import io.github.election4j.core.driver.VirtualTasks.Job;
 import io.github.election4j.core.driver.context.GroupListener;
 import io.github.election4j.core.driver.context.PublishedView;
+import io.github.election4j.core.driver.context.TimesInForce;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -53,6 +55,9 @@ public final class VirtualMember {
   Duration latency;
 
   Duration fsync = Duration.ZERO;
+
+  /** Gets the times that the driver has chosen, before the state machine does. */
+  Consumer<TimesInForce> onStretched = chosen -> {};
 
   private final VirtualCluster cluster;
   private final Member self;
@@ -142,6 +147,7 @@ public final class VirtualMember {
             (proxy, method, arguments) -> {
               switch (method.getName()) {
                 case "onEffect" -> cluster.onEffect(this, (Effect) arguments[0]);
+                case "onStretched" -> onStretched.accept((TimesInForce) arguments[1]);
                 case "onStepEnded" -> cluster.checkSafety();
                 default -> {}
               }
