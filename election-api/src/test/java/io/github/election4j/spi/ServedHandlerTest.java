@@ -6,11 +6,13 @@ package io.github.election4j.spi;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.spi.RequestHandler.Origin;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.ControlReply.OrderReply;
 import io.github.election4j.wire.ControlReply.Outcome;
 import io.github.election4j.wire.ControlRequest.ResetRequest;
@@ -89,21 +91,18 @@ class ServedHandlerTest {
   }
 
   @Test
-  @DisplayName(
-      "ServedHandler.close() waits for a running handler to return, unless the handler itself has"
-          + " called close()")
+  @DisplayName("ServedHandler.close() waits for a running handler to return")
   void closeWaits() throws Exception {
-    CountDownLatch closed = new CountDownLatch(1);
+    CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch gate = new CountDownLatch(1);
     served.serve(
         (request, origin) -> {
-          served.close();
-          closed.countDown();
+          begun.countDown();
           pass(gate);
           return REPLY;
         });
     Future<Reply> answer = handleAside();
-    pass(closed);
+    pass(begun);
 
     long start = System.nanoTime();
     served.close();
@@ -113,6 +112,29 @@ class ServedHandlerTest {
     // The handler was blocked throughout, so close() must have waited for its full limit of 0.9 s.
     assertTrue(waitedMillis >= 900, () -> "waited only " + waitedMillis + " ms");
     assertSame(REPLY, answer.get(60, TimeUnit.SECONDS));
+  }
+
+  @Test
+  @DisplayName("ServedHandler.close() does not wait for the handler that has called it")
+  void closeInHandler() throws Exception {
+    served.serve(
+        (request, origin) -> {
+          served.close();
+          return REPLY;
+        });
+    FutureTask<Reply> answer = new FutureTask<>(() -> served.handle(new StatusRequest(), ORIGIN));
+    Thread handling = Thread.ofPlatform().start(answer);
+
+    // A wait for the enclosing call would end after 0.9 s, so only the thread's state shows it.
+    Await.until(
+        "the handler has returned",
+        () -> {
+          assertNotEquals(Thread.State.TIMED_WAITING, handling.getState());
+          return answer.isDone();
+        });
+
+    assertSame(REPLY, answer.get());
+    assertRefused("this member is closed");
   }
 
   @Test
