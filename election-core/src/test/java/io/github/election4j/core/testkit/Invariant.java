@@ -84,6 +84,7 @@ public enum Invariant {
   SUPPLIED_MEMBERS_STAY(
       "When faults stop, the supplier's last list comes into force, and no member on it is"
           + " removed"),
+  VOTER_STAYS_UNTIL_REPLACED("A voter that replies keeps its vote until its replacement has one"),
   INELIGIBLE_DOES_NOT_CAMPAIGN("A node that is not eligible is no candidate"),
   INELIGIBLE_HANDS_OVER(
       "A leader that is not eligible stays active only while it waits for a successor"),

@@ -17,6 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * {@code -Dcommands.runs} and {@code -Dsimulation.first} choose other seeds, and {@code
@@ -45,14 +48,31 @@ class CommandsSimulationTest {
       ends.addAll(run.ends());
     }
     Summary.print("%d seeds of commands, which ended with %s".formatted(seed - first, ends));
-    assertTrue(ends.containsAll(List.of("Resign result", "Update result")), ends::toString);
+    assertTrue(
+        ends.containsAll(List.of("Resign result", "Update result", "Update InterruptedException")),
+        ends::toString);
   }
 
-  @Test
+  /** The default seeds miss these cases. */
+  @ParameterizedTest(name = "{1}")
+  @CsvSource({
+    "12, the supplier withdraws a list",
+    "36, a poll falls into a change of priorities",
+    "76, the proposal of a poll waits for another change",
+    "88, a successor completes a change of priorities"
+  })
+  @DisplayName("syncMembers follows its supplier, and keeps an operator's change")
+  void pinnedSeed(long seed, String subject) {
+    assertEquals(
+        Optional.empty(), new CommandsRun(seed).violation().map(Violation::getMessage), subject);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2, 4})
   @DisplayName("A run with blocking calls is the same when it is run again with the same seed")
-  void isRepeatable() {
-    CommandsRun first = new CommandsRun(2);
-    CommandsRun second = new CommandsRun(2);
+  void isRepeatable(long seed) {
+    CommandsRun first = new CommandsRun(seed);
+    CommandsRun second = new CommandsRun(seed);
 
     first.run();
     second.run();

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
  * One call of {@code updateMembers}, {@code resign} or {@code transferTo}. Compares its result with
@@ -34,10 +35,14 @@ final class JudgedCall {
 
   record Transfer(String successor) implements Command {}
 
+  /** The end of a call that has not thrown. */
+  static final String RESULT = "result";
+
   private final InvariantChecker checker;
   private final NodeProcess process;
   private final Command command;
   private final Duration timeout;
+  private final BooleanSupplier interrupted;
   private final long beganNanos;
   private final long term;
 
@@ -47,11 +52,17 @@ final class JudgedCall {
   /** Whether the members of an {@link Update} were on the process's disk at some moment. */
   private boolean stored;
 
-  JudgedCall(InvariantChecker checker, NodeProcess process, Command command, Duration timeout) {
+  JudgedCall(
+      InvariantChecker checker,
+      NodeProcess process,
+      Command command,
+      Duration timeout,
+      BooleanSupplier interrupted) {
     this.checker = checker;
     this.process = process;
     this.command = command;
     this.timeout = timeout;
+    this.interrupted = interrupted;
     beganNanos = process.now();
     term = process.view().term();
     observe();
@@ -78,9 +89,9 @@ final class JudgedCall {
     }
   }
 
-  /** Makes the call, and returns the kinds of its command and of its end. Blocks. */
+  /** Makes the call, and returns {@link #RESULT} or the name of its exception. Blocks. */
   String run(Election election) {
-    String end = "result";
+    String end = RESULT;
     try {
       switch (command) {
         case Update update -> returned(election.updateMembers(update.members(), timeout));
@@ -95,7 +106,7 @@ final class JudgedCall {
       require(isTrue(thrown), thrown);
       end = thrown.getClass().getSimpleName();
     }
-    return command.getClass().getSimpleName() + " " + end;
+    return end;
   }
 
   private void returned(List<Member> members) {
@@ -122,6 +133,7 @@ final class JudgedCall {
       case NotLeaderException ignored ->
           command instanceof Update ? !undisturbed : view.role() != Role.LEADER;
       case IllegalStateException ignored -> view.isEnded();
+      case InterruptedException ignored -> interrupted.getAsBoolean();
       case TimeoutException ignored -> process.now() - beganNanos >= timeout.toNanos();
       case ElectionException ignored when command instanceof Update update ->
           update.members().stream().noneMatch(member -> member.voter() && member.priority() > 0);

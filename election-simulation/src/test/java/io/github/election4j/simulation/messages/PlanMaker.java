@@ -44,26 +44,40 @@ final class PlanMaker {
   private PlanMaker() {}
 
   static SimulationPlan make(RunId id) {
+    return make(id, false, "");
+  }
+
+  /**
+   * A plan for a run whose applications change the members.
+   *
+   * @param domain follows each host name
+   */
+  static SimulationPlan forCommands(RunId id, String domain) {
+    return make(id, true, domain);
+  }
+
+  private static SimulationPlan make(RunId id, boolean commands, String domain) {
     SplittableRandom root = new SplittableRandom(id.seed() * 0x9E3779B97F4A7C15L + 1);
     Map<FaultKind, Double> intervals = intervalsInElections(id, root.split());
-    ClusterPlan cluster = cluster(id, intervals.keySet(), root.split());
+    ClusterPlan cluster = cluster(id, intervals.keySet(), commands, domain, root.split());
     SimulationPlan.Hardware hardware = hardware(cluster, root.split());
     return new SimulationPlan(id, cluster, hardware, faults(intervals, cluster, root.split()));
   }
 
-  private static ClusterPlan cluster(RunId id, Set<FaultKind> kinds, SplittableRandom random) {
+  private static ClusterPlan cluster(
+      RunId id, Set<FaultKind> kinds, boolean commands, String domain, SplittableRandom random) {
     boolean changesMembers = kinds.stream().anyMatch(FaultKind.OF_MEMBERS::contains);
     int drawn = SIZES[random.nextInt(SIZES.length)];
     int size = id.nodes().orElse(drawn);
     boolean plain = random.nextBoolean();
     List<Member> members = new ArrayList<>();
     for (int index = 0; index < size; index++) {
-      members.add(member(index, plain, random.split()));
+      members.add(member(index, domain, plain, random.split()));
     }
     int founders = random.nextBoolean() || !changesMembers ? size : 1 + random.nextInt(size);
     int voters = (int) members.subList(0, founders).stream().filter(Member::voter).count();
     SettingsPlan settings =
-        new SettingsMaker(voters, changesMembers)
+        new SettingsMaker(voters, changesMembers || commands)
             .make(size, kinds.contains(FaultKind.OTHER_SETTINGS), random.split());
     if (Math.floorMod(id.seed(), UPGRADE_RUNS) == UPGRADE_RUNS - 1) {
       settings = SettingsPlan.upgrade(size, id.seed());
@@ -105,9 +119,9 @@ final class PlanMaker {
   }
 
   /** The first node may always lead, so that there is somebody who can. */
-  private static Member member(int index, boolean plain, SplittableRandom random) {
+  private static Member member(int index, String domain, boolean plain, SplittableRandom random) {
     String name = String.valueOf((char) ('a' + index));
-    Member member = Member.of(name, name + ":7400");
+    Member member = Member.of(name, name + domain + ":7400");
     if (plain) {
       return member;
     }
@@ -218,6 +232,11 @@ final class PlanMaker {
     private static final int UNLIKE_RUNS = 4;
 
     private final int voters;
+
+    /**
+     * False if members change. A leader knows only its own minimum quorum, so it could leave too
+     * few voters for the only member that may lead next.
+     */
     private final boolean unlikeQuorums;
 
     SettingsMaker(int voters, boolean changesMembers) {

@@ -9,6 +9,7 @@ import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.driver.GroupDriver;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
@@ -174,6 +175,11 @@ public final class SimulatedNode {
 
   public NodeView view() {
     return process.view();
+  }
+
+  /** The members of its configuration. */
+  List<Member> members() {
+    return Configurations.of(view().cluster().configuration());
   }
 
   /** Whether it knows that node to lead the term in which it does. */

@@ -33,7 +33,7 @@
  * runs mix the default timeouts with those of previews 1 and 2.
  *
  * <p>{@code CommandsRun} uses the same cluster, but asks for members and hand-overs through the
- * blocking methods of {@code Election}.
+ * blocking methods of {@code Election}, with one group and with sibling groups.
  *
  * <p>{@code SlowMembersTest} adds a lasting delay of up to 1.1 s to the network and the disk, and
  * requires a stable leader. It runs with the default timeouts, and with adaptive timeouts that
