@@ -29,6 +29,19 @@ public record AdvisedCommands(String group) {
    */
   private static final String LEADER = " --member LEADER=HOST:PORT";
 
+  /**
+   * Returns one group's {@code text} for a line that stands for several groups. A command in the
+   * text would repair only one of the groups, so the text ends before the clause of its first
+   * command, and refers to the report of all groups. The text must state its problem in an earlier
+   * clause. A text without a command is unchanged.
+   */
+  public static String withoutCommands(String text) {
+    int command = text.indexOf(LEADER);
+    int clause = Math.max(text.lastIndexOf(". ", command), text.lastIndexOf("; ", command));
+    String pointer = "; for advice on all groups, see election status --all --groups FILE";
+    return clause < 0 ? text : text.substring(0, clause) + pointer;
+  }
+
   /** Returns the command that adds {@code member}, or gives an existing member that role. */
   public String add(Member member) {
     return members("add " + entry(member) + role(member));

@@ -56,6 +56,22 @@ class AdvisedCommandsTest {
   }
 
   @Test
+  @DisplayName("For several groups, one group's text ends before the clause of its first command")
+  void withoutCommands() {
+    String pointer = "for advice on all groups, see election status --all --groups FILE";
+    String two = "It waits. It has moved. Run '%s'. Or run: %s";
+    String plainText = "It is not a voter; see election members list";
+
+    assertEquals(
+        "It waits. It has moved; " + pointer,
+        AdvisedCommands.withoutCommands(two.formatted(orders.move(W), orders.add(W))));
+    assertEquals(
+        "It waits. It has no vote; " + pointer,
+        AdvisedCommands.withoutCommands("It waits. It has no vote; run: " + plain.replace(W)));
+    assertEquals(plainText, AdvisedCommands.withoutCommands(plainText));
+  }
+
+  @Test
   @DisplayName("A command for many groups names --groups, and says that it spreads the priorities")
   void manyGroups() {
     AdvisedCommands many = AdvisedCommands.MANY_GROUPS;

@@ -5,6 +5,7 @@
 package io.github.election4j.core.log;
 
 import io.github.election4j.core.log.LogLine.Source;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,7 +62,7 @@ final class RepeatFilter {
           new Source(Source.UNKNOWN, first.source().member(), Source.NO_TERM),
           () ->
               "%d more in other groups (listed at DEBUG), like: %s"
-                  .formatted(others, first.text().get()));
+                  .formatted(others, AdvisedCommands.withoutCommands(first.text().get())));
     }
   }
 

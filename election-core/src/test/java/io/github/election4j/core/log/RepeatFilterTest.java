@@ -15,8 +15,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.Member;
 import io.github.election4j.core.log.LogLine.Source;
 import io.github.election4j.core.log.RepeatFilter.Decision;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +65,20 @@ class RepeatFilterTest {
     assertEquals(others(999), counts(QUIET_NANOS + 999));
     assertFalse(filter.isCounting());
     assertEquals(WRITE, info("t", "g1", QUIET_NANOS + 999));
+  }
+
+  @Test
+  @DisplayName("The count of other groups does not repeat the first group's command")
+  void commandOfOneGroup() {
+    for (String group : List.of("eu", "us")) {
+      String add = new AdvisedCommands(group).add(Member.of("d", "h:1"));
+      warning("t", group, "It waits to join. Run: " + add, 0);
+    }
+
+    String count = counts(QUIET_NANOS).getFirst();
+
+    assertTrue(count.contains("It waits to join") && count.contains("status --all"), count);
+    assertFalse(count.contains("election members"), count);
   }
 
   @Test
