@@ -83,7 +83,7 @@ public final class HealthSubcommand extends Subcommand {
   /** {@code textOfMany} differs from {@code text} only in the command that it advises, if any. */
   private record Verdict(boolean healthy, String text, String textOfMany) {
     Verdict(boolean healthy, String text) {
-      this(healthy, text, text);
+      this(healthy, text, AdvisedCommands.withoutCommands(text));
     }
   }
 
@@ -134,10 +134,8 @@ public final class HealthSubcommand extends Subcommand {
     Verdict first = failed.getFirst();
     String text = failed.size() == 1 ? first.text() : first.textOfMany();
     // One command for groups with different advice would change the member's role in some of them.
-    if (!text.equals(first.text())
-        && failed.stream().map(Verdict::textOfMany).distinct().count() > 1) {
-      text =
-          "not ready: '%s' has no vote (for the remedies, see status --all)".formatted(member.id());
+    if (failed.stream().map(Verdict::textOfMany).distinct().count() > 1) {
+      text = AdvisedCommands.withoutCommands(first.text());
     }
     return new Verdict(false, text + "; " + GroupsReport.where(failing, groups.size()));
   }
