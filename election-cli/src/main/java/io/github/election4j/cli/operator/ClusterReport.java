@@ -168,6 +168,18 @@ record ClusterReport(
     return new ClusterReport(client.group(), List.copyOf(answers.values()));
   }
 
+  /**
+   * Returns {@code current} with its addresses, if any reply has them. Members hide the addresses
+   * from other machines.
+   */
+  Configuration withAddresses(Configuration current) {
+    return Stream.concat(Stream.of(current), replies().stream().map(StatusReply::configuration))
+        .filter(same -> same.id().equals(current.id()))
+        .filter(same -> same.members().stream().noneMatch(member -> member.address().isEmpty()))
+        .findFirst()
+        .orElse(current);
+  }
+
   record Claim(StatusReply claim, Set<String> agreeing) {
 
     private String describe(String name) {

@@ -15,10 +15,12 @@ import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.operator.Client.Answer;
 import io.github.election4j.cli.operator.MembersChange.Batch;
 import io.github.election4j.cli.operator.MembersEdit.Verb;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,13 @@ final class ManyGroups {
   private final Client client;
   private final List<String> groups;
   private final Map<String, GroupMembers> found;
+
+  /**
+   * An address for each id, from any reply. Members on other machines hide the addresses, so a
+   * member would otherwise be listed once with its address and once without.
+   */
+  private final Map<String, String> addresses = new HashMap<>();
+
   private final boolean json;
   private final Terminal terminal;
   private final AtomicInteger timeouts = new AtomicInteger();
@@ -68,6 +77,11 @@ final class ManyGroups {
     this.json = json;
     this.terminal = terminal;
     found = client.inEach(groups, GroupMembers::query);
+    found.values().stream()
+        .flatMap(members -> members.report().replies().stream())
+        .flatMap(reply -> reply.configuration().members().stream())
+        .filter(member -> !member.address().isEmpty())
+        .forEach(member -> addresses.putIfAbsent(member.id(), member.address()));
   }
 
   /**
@@ -95,7 +109,7 @@ final class ManyGroups {
           if (json) {
             terminal.print(members.toJson(new Json().put("group", group)).toString());
           }
-          members.source().ifPresent(source -> count(source, shares));
+          members.source().ifPresent(source -> count(source, members.report(), shares));
         });
     if (!json && !shares.isEmpty()) {
       Table table = new Table().row("ID", "ADDRESS", "KIND", "GROUPS", "PREFERRED", "LEADS");
@@ -121,12 +135,14 @@ final class ManyGroups {
     private int leads;
   }
 
-  private static void count(StatusReply source, Map<List<String>, Share> shares) {
-    List<ConfigurationMember> members = source.configuration().members();
+  private void count(StatusReply source, ClusterReport report, Map<List<String>, Share> shares) {
+    List<ConfigurationMember> members = report.withAddresses(source.configuration()).members();
     for (ConfigurationMember member : members) {
+      String address =
+          member.address().isEmpty() ? addresses.getOrDefault(member.id(), "") : member.address();
       Share share =
           shares.computeIfAbsent(
-              List.of(member.id(), member.address(), member.kind().word()), key -> new Share());
+              List.of(member.id(), address, member.kind().word()), key -> new Share());
       share.groups++;
       if (member.mayLead()
           && members.stream()
@@ -238,8 +254,7 @@ final class ManyGroups {
 
   /**
    * Prints the failures, combining the groups that have the same outcome and the same leader into
-   * one message. Each message shows the error details for only the first of those groups, so a
-   * command in it changes only that group.
+   * one message. Each message shows the error details for only the first of those groups.
    */
   private void printFailures(Map<String, Answer> failed) {
     Map<List<Object>, List<Map.Entry<String, Answer>>> alike = new LinkedHashMap<>();
@@ -250,13 +265,14 @@ final class ManyGroups {
     for (List<Map.Entry<String, Answer>> entries : alike.values()) {
       List<String> names = entries.stream().limit(NAMED_GROUPS).map(Map.Entry::getKey).toList();
       int more = entries.size() - names.size();
+      String detail = entries.getFirst().getValue().detail();
       terminal.printMessage(
           Table.fit(
               "election members: %s%s: %s"
                   .formatted(
                       String.join(", ", names),
                       more == 0 ? "" : " and %d more".formatted(more),
-                      entries.getFirst().getValue().detail()),
+                      entries.size() == 1 ? detail : AdvisedCommands.withoutCommands(detail)),
               2));
     }
   }
