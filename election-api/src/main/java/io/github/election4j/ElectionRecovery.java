@@ -21,15 +21,19 @@ import java.util.Set;
  * split the cluster</strong>: if a majority of the old members is still alive, both parts can elect
  * a leader. Only an operator can know that the lost members will never return.
  *
+ * <p>First stop all processes of the old cluster, and <b>delete the lost members' state directories
+ * if they still exist.</b> Members that find them later would form the old cluster again.
+ *
  * <p>Recovery operates on the state directory of a member that is not running. Recover one
  * surviving member with the new list of members, start that member, and let the new members join
  * its cluster ({@link ElectionBuilder#joining}). If you recover several surviving members, give all
- * of them the same list.
+ * of them the same list. Each recovery raises the term, so repeat it where the term is lower, until
+ * the terms are equal.
  *
  * <p>The priorities in the list replace the recorded priorities, and {@link
  * ElectionBuilder#priority} has no effect afterwards. However, if no member in the list has a
- * priority above 1, a witness remains a witness, unless an era is given or no other member could
- * lead.
+ * priority above 1, a witness that keeps its id remains a witness, unless an era is given or no
+ * other member could lead.
  *
  * <p>Recovery raises the term to the next {@linkplain #LAST_ERA era}, so every fencing token of the
  * recovered cluster is higher than all tokens of the lost cluster. If the surviving member has
@@ -42,7 +46,8 @@ import java.util.Set;
  * it is a recovered member or has the vote of one. New members that form a majority by themselves
  * can elect a leader that does not wait. Regardless of {@code longestLease}, the lease is assumed
  * to last at least 2 s, because the default lease can {@linkplain
- * ElectionBuilder#stretchUpTo(Duration) grow} to that length.
+ * ElectionBuilder#stretchUpTo(Duration) grow} to that length. Add the clock drift to your wait,
+ * which is then 2.2 s by default.
  *
  * @since 0.1
  */

@@ -13,9 +13,9 @@ import java.util.Optional;
  * @param ballot the term, and the vote cast in that term
  * @param configuration the newest configuration that the member has adopted
  * @param longestPromiseNanos an upper bound, in nanoseconds, on the duration of any lease that this
- *     member has granted to another member and that may still be valid; a later record may have a
- *     lower value. A restarted member has forgotten which leases it granted, so it assumes that a
- *     lease of this duration is still valid
+ *     member has granted to another member, or as a leader to itself, and that may still be valid;
+ *     a later record may have a lower value. A restarted member has forgotten which leases it
+ *     granted, so it assumes that a lease of this duration is still valid
  * @param incarnation the incarnation of the process that saved this record. A member that starts
  *     with this record uses a higher {@link Sender#incarnation()}
  * @param identity the random number that identifies this state directory; a wiped disk gets a new

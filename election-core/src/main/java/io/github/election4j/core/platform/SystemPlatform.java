@@ -30,8 +30,8 @@ public final class SystemPlatform implements Platform {
   private static final String STORE_THREAD = "election-store";
 
   /**
-   * Made on first use, because only a member's first start needs it, and because a native image
-   * must not contain its seed. Racing threads may each make one.
+   * Made on first use, because a native image must not contain its seed. Racing threads may each
+   * make one.
    */
   private volatile Optional<SecureRandom> secrets = Optional.empty();
 
