@@ -56,7 +56,8 @@ class CommandsSimulationTest {
   /** The default seeds miss these cases. */
   @ParameterizedTest(name = "{1}")
   @CsvSource({
-    "12, the supplier withdraws a list",
+    "12, the supplier of several groups withdraws a list",
+    "78, the supplier of one group withdraws a list",
     "36, a poll falls into a change of priorities",
     "76, the proposal of a poll waits for another change",
     "88, a successor completes a change of priorities"
