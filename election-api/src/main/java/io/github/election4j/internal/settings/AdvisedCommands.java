@@ -32,8 +32,8 @@ public record AdvisedCommands(String group) {
   /**
    * Returns one group's {@code text} for a line that stands for several groups. A command in the
    * text would repair only one of the groups, so the text ends before the clause of its first
-   * command, and refers to the report of all groups. The text must state its problem in an earlier
-   * clause. A text without a command is unchanged.
+   * command, and refers to the report of all groups. The text must state its problem, and any
+   * remedy that the report lacks, in an earlier clause. A text without a command is unchanged.
    */
   public static String withoutCommands(String text) {
     int command = text.indexOf(LEADER);

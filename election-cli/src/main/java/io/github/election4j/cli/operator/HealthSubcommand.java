@@ -80,7 +80,7 @@ public final class HealthSubcommand extends Subcommand {
     return verdict.healthy() ? EXIT_DONE : EXIT_NOT_DONE;
   }
 
-  /** {@code textOfMany} differs from {@code text} only in the command that it advises, if any. */
+  /** {@code textOfMany} is {@code text} with advice that suits several groups. */
   private record Verdict(boolean healthy, String text, String textOfMany) {
     Verdict(boolean healthy, String text) {
       this(healthy, text, AdvisedCommands.withoutCommands(text));
