@@ -5,6 +5,7 @@
 package io.github.election4j.core.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
@@ -68,14 +69,15 @@ class ManyGroupsLogTest {
 
   @Test
   @DisplayName(
-      "A witness that syncMembers lets lead in many groups warns in a few lines, whose commands"
-          + " change only the group that they were built for")
+      "A witness that syncMembers lets lead in many groups warns in a few lines, and their count"
+          + " advises no command of one group")
   void promotedWitness() throws Exception {
     List<String> lines = linesUntilCount("was started with priority 0");
 
     assertTrue(lines.size() < GROUPS / 10, lines::toString);
     assertTrue(lines.getFirst().contains(" --priority 0 --group g"), lines::toString);
-    assertTrue(lines.getLast().contains(" --priority 0 --group g"), lines::toString);
+    assertTrue(lines.getLast().contains("status --all"), lines::toString);
+    assertFalse(lines.getLast().contains("members add"), lines::toString);
   }
 
   /**
