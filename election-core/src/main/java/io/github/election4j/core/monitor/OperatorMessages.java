@@ -158,7 +158,7 @@ public final class OperatorMessages {
   }
 
   static String witnessMayLead(AdvisedCommands commands, Member self) {
-    return "This member was started with priority 0, but the cluster's configuration lets it lead. If it lacks your program, no work runs while it leads. If it is meant to lead, remove the priority 0 from its options. To make it a witness, give it withPriority(0) in updateMembers and in any supplier of syncMembers, or run on the leader's machine: %s"
+    return "This member was started with priority 0, but the cluster's configuration lets it lead. If it lacks your program, no work runs while it leads. If it is meant to lead, remove the priority 0 from its options. To make it a witness, give it withPriority(0) in updateMembers and in any supplier of syncMembers; or run on the leader's machine: %s"
         .formatted(commands.add(Member.of(self.id(), self.address()).withPriority(0)));
   }
 
