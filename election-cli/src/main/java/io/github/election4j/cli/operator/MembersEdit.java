@@ -73,7 +73,7 @@ record MembersEdit(
   void requireSameVote(AdvisedCommands commands, Configuration current) {
     if (verb == Verb.REPLACE && voter && current.names(id) && !current.isVoter(id)) {
       throw new IllegalArgumentException(
-          "'%s' is an observer, so nothing was changed. To replace it by an observer, add --observer. To complete a replace that has timed out, make it a voter with its current --priority; to do so, run: %s"
+          "'%s' is an observer, so nothing was changed. To replace it by an observer, add --observer. Otherwise make it a voter (repeat any --priority that you chose; a witness needs 0), which also completes a replace that has timed out; to do so, run: %s"
               .formatted(id, commands.addVoter(current.member(id).orElseThrow())));
     }
   }
