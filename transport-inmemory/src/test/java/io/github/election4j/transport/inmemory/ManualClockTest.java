@@ -96,6 +96,46 @@ class ManualClockTest {
   }
 
   @Test
+  @DisplayName("A tick that passes while the member 'other' leads is treated as done")
+  void tickOfOtherLeader() throws Exception {
+    election.grant().schedule("report", NIGHTLY, this::record);
+    election.handOver();
+    pass(HOUR.multipliedBy(2));
+
+    election.grant().awaitJobs(Await.TIMEOUT);
+    assertEquals(List.of(), List.copyOf(starts));
+
+    pass(Duration.ofDays(1));
+    assertEquals(List.of(TICK.plus(Duration.ofDays(1))), List.copyOf(starts));
+  }
+
+  @Test
+  @DisplayName("A tick that passes after the leadership of 'other' was lost runs at the next grant")
+  void tickAfterOtherLeader() throws Exception {
+    election.grant().schedule("report", NIGHTLY, this::record);
+    election.handOver();
+    pass(HOUR.dividedBy(2));
+    election.lose();
+    pass(HOUR);
+
+    election.grant().awaitJobs(Await.TIMEOUT);
+
+    assertEquals(List.of(TICK), List.copyOf(starts));
+  }
+
+  @Test
+  @DisplayName("With atLeastOnceWithin, a tick that passes while 'other' leads runs at the next grant")
+  void repeatableTickOfOtherLeader() throws Exception {
+    election.grant().schedule("report", REPEATABLE, this::record);
+    election.handOver();
+    pass(HOUR.multipliedBy(2));
+
+    election.grant().awaitJobs(Await.TIMEOUT);
+
+    assertEquals(List.of(TICK), List.copyOf(starts));
+  }
+
+  @Test
   @DisplayName(
       "Jobs that are registered one after another all run, even if the manual clock does not"
           + " advance")
