@@ -34,42 +34,6 @@ public record ElectionPlan(
   }
 
   /**
-   * Creates a plan whose only application code is its listeners.
-   *
-   * @param self the member to run
-   * @param founders the initial members of the cluster
-   * @param settings the member's settings
-   * @param seams the transport and the vote store
-   * @param listeners receive the member's events
-   * @deprecated Use the canonical constructor, which takes the listeners in a {@link UserCode}.
-   */
-  @Deprecated
-  public ElectionPlan(
-      Member self,
-      List<Member> founders,
-      ElectionSettings settings,
-      Seams seams,
-      List<ElectionListener> listeners) {
-    this(
-        self,
-        founders,
-        settings,
-        seams,
-        new UserCode(listeners, UserThreads.VIRTUAL, Optional.empty(), true, List.of()));
-  }
-
-  /**
-   * Returns the application's listeners, which are stored in {@link #users}.
-   *
-   * @return the listeners
-   * @deprecated Use {@link UserCode#listeners()}.
-   */
-  @Deprecated
-  public List<ElectionListener> listeners() {
-    return users.listeners();
-  }
-
-  /**
    * The application's callbacks, such as listeners, and the options for running them.
    *
    * @param listeners receive the member's events, starting with the first

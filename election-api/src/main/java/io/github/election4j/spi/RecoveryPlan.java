@@ -31,17 +31,4 @@ public record RecoveryPlan(
   public RecoveryPlan {
     members = List.copyOf(members);
   }
-
-  /**
-   * Creates a plan whose {@link #era()} is empty.
-   *
-   * @param directory the state directory of a member that is not running
-   * @param members the new members
-   * @param longestLease the longest lease duration that any member may have asked for
-   * @deprecated Use {@link #RecoveryPlan(Path, List, Duration, OptionalInt)}.
-   */
-  @Deprecated
-  public RecoveryPlan(Path directory, List<Member> members, Duration longestLease) {
-    this(directory, members, longestLease, OptionalInt.empty());
-  }
 }

@@ -23,11 +23,6 @@ final class JavadocTest {
       Project.ROOT.resolve("election-api/src/main/java/io/github/election4j");
 
   private static final Pattern SNIPPET = Pattern.compile("(?s)\\{@snippet :\n(.*?) \\* }\n \\*\n");
-  private static final Pattern DEPRECATED = Pattern.compile("(?m)^ *@Deprecated\\b");
-
-  /** The end of a comment whose tag has a link, with no other declaration after it. */
-  private static final Pattern REPLACEMENT =
-      Pattern.compile("@deprecated [^@]*\\{@link[^/]*/[^;{]*\\z");
 
   @Test
   @DisplayName(
@@ -38,24 +33,6 @@ final class JavadocTest {
       assertEquals(
           program, first(SNIPPET, API.resolve(file)).replaceAll("(?m)^ \\* {0,3}", ""), file);
     }
-  }
-
-  @Test
-  @DisplayName("The Javadoc of each deprecated API element links to the element's replacement")
-  void replacements() throws IOException {
-    int checked = 0;
-    for (Path file : Project.files(".java")) {
-      String source = Files.readString(file);
-      Matcher annotation = DEPRECATED.matcher(source);
-      while (annotation.find()) {
-        String before = source.substring(0, annotation.start());
-        assertTrue(
-            REPLACEMENT.matcher(before).find(),
-            file + ":" + before.lines().count() + " needs a @deprecated tag with a link");
-        checked++;
-      }
-    }
-    assertTrue(checked > 0, "found no deprecated member");
   }
 
   private static String first(Pattern pattern, Path file) throws IOException {

@@ -7,14 +7,16 @@ package io.github.election4j.core.driver;
 import static io.github.election4j.core.driver.TestWork.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionEvent.LeadershipGained;
 import io.github.election4j.ElectionEvent.LeadershipLost;
 import io.github.election4j.ElectionEvent.Stopped;
+import io.github.election4j.JobCutShortException;
 import io.github.election4j.Leadership;
+import io.github.election4j.LeadershipTask;
 import io.github.election4j.Role;
 import io.github.election4j.core.app.TestThreads;
 import io.github.election4j.core.driver.context.PublishedView;
@@ -134,25 +136,25 @@ class LeadershipLifecycleTest {
 
   @Test
   @DisplayName(
-      "Losing leadership interrupts the task passed to runIfLeader(), even if LeadershipGained was"
-          + " never emitted")
-  void callWithoutGain() throws Exception {
+      "Losing leadership interrupts the job passed to runJobIfLeader(), even if LeadershipGained"
+          + " was never emitted")
+  void callWithoutGain() {
     publish(leading(1));
-    assertTrue(
-        tasks
-            .calls()
-            .runTask(
-                leadership -> {
-                  publish(view(Role.FOLLOWER, 1, Lease.NONE));
-                  assertThrows(
-                      InterruptedException.class,
-                      () -> new CountDownLatch(1).await(1, TimeUnit.MINUTES));
-                }));
+    LeadershipTask job =
+        leadership -> {
+          publish(view(Role.FOLLOWER, 1, Lease.NONE));
+          new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+        };
+
+    JobCutShortException cut =
+        assertThrows(JobCutShortException.class, () -> tasks.calls().runJob("report", job));
+
+    assertInstanceOf(InterruptedException.class, cut.getCause());
   }
 
   @Test
   @DisplayName(
-      "runIfLeader() does not run its task if the member loses leadership just before the call is"
+      "runJobIfLeader() does not run its job if the member loses leadership just before the call is"
           + " registered")
   void releaseBeforeCallIsRegistered() throws Exception {
     publish(leading(1));
@@ -161,7 +163,7 @@ class LeadershipLifecycleTest {
         tasks
             .calls()
             .begin(
-                Optional.empty(),
+                "report",
                 run -> {
                   publish(view(Role.FOLLOWER, 1, Lease.NONE));
                   executor.execute(() -> tasks.reportEndOf(1));

@@ -427,26 +427,6 @@ class JobsTest {
     }
 
     @Test
-    @DisplayName(
-        "runJobIfLeader() throws JobCutShortException if a nested runIfLeader() call was skipped"
-            + " because of a hand-over")
-    @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
-    void skipsNestedTask() {
-      Election leader = leaderWith(LONG);
-
-      assertThrows(
-          JobCutShortException.class,
-          () ->
-              leader.runJobIfLeader(
-                  "report",
-                  leadership -> {
-                    leader.resign(Await.TIMEOUT);
-                    assertFalse(leader.runIfLeader(this::work));
-                  }));
-      assertCutShortOnce(leader);
-    }
-
-    @Test
     @DisplayName("runJobIfLeader() returns false in a task whose registration has been closed")
     void closedRegistration() {
       Election leader = leaderWith(LONG);
@@ -514,7 +494,6 @@ class JobsTest {
     @DisplayName(
         "After a runJobIfLeader() job has failed, failing() stays true until a job with the same"
             + " name succeeds")
-    @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
     void failuresBelongToTheirJob() throws Exception {
       Election leader = leaderWith(LONG);
       LeadershipTask broken =
@@ -524,7 +503,6 @@ class JobsTest {
 
       assertThrows(IOException.class, () -> leader.runJobIfLeader("report", broken));
       assertTrue(leader.runJobIfLeader("outbox", leadership -> {}));
-      assertTrue(leader.runIfLeader(leadership -> {}));
       assertTrue(leader.tasks().failing());
 
       assertTrue(leader.runJobIfLeader("report", leadership -> {}));
@@ -534,35 +512,19 @@ class JobsTest {
 
     @Test
     @DisplayName(
-        "Unlike runJobIfLeader(), runIfLeader() interrupts its task as soon as a hand-over begins,"
-            + " and still returns true")
-    @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
-    void runIfLeader() throws Exception {
-      Election leader = leaderWith(LONG);
-      FutureTask<Boolean> call = inBackground(() -> leader.runIfLeader(this::work));
-      Await.until("it runs", finish::hasQueuedThreads);
-
-      leader.resign(Await.TIMEOUT);
-
-      assertTrue(resultOf(call));
-      assertEquals(List.of(), log);
-      assertCutShortOnce(leader);
-    }
-
-    @Test
-    @DisplayName(
-        "An IOException caused by a hand-over's interrupt is not recorded as a failure of a task"
-            + " or of a runIfLeader() call")
-    @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
+        "An IOException caused by a hand-over's interrupt is not recorded as a failure of a task or"
+            + " of a job")
     void handOverIsNoFailure() throws Exception {
-      Election leader = leaderWith(LONG);
+      Election leader = leaderWith(Duration.ofMillis(200));
+      FutureTask<Boolean> call = start(leader, this::workOverSocket);
       leader.whileLeader(this::workOverSocket);
-      FutureTask<Boolean> call = inBackground(() -> leader.runIfLeader(this::workOverSocket));
       Await.until("both run", () -> finish.getQueueLength() == 2);
 
       leader.resign(Await.TIMEOUT);
 
-      assertInstanceOf(IOException.class, thrownBy(call));
+      assertInstanceOf(
+          IOException.class,
+          assertInstanceOf(JobCutShortException.class, thrownBy(call)).getCause());
       assertCutShortOnce(leader);
     }
   }

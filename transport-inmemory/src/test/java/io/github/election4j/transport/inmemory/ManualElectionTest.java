@@ -6,11 +6,13 @@ package io.github.election4j.transport.inmemory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionException;
+import io.github.election4j.JobCutShortException;
 import io.github.election4j.Leader;
 import io.github.election4j.Leadership;
 import io.github.election4j.Member;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
@@ -123,31 +126,36 @@ class ManualElectionTest {
 
   @Test
   @DisplayName(
-      "ManualElection.runIfLeader() runs the task only if the member is the leader, and does not"
+      "ManualElection.runJobIfLeader() runs the job only if the member is the leader, and does not"
           + " leave the caller interrupted")
-  @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
-  void runIfLeader() throws Exception {
-    assertFalse(election.runIfLeader(this::work));
+  void runJobIfLeader() throws Exception {
+    assertFalse(election.runJobIfLeader("report", this::work));
+
     election.grant();
-    assertThrows(IOException.class, () -> election.runIfLeader(ManualElectionTest::fail));
+    assertThrows(
+        IOException.class, () -> election.runJobIfLeader("report", ManualElectionTest::fail));
     assertTrue(election.tasks().failing());
-    assertTrue(election.runIfLeader(leadership -> election.resign(Duration.ZERO)));
+    assertTrue(election.runJobIfLeader("report", leadership -> election.resign(Duration.ZERO)));
     assertFalse(Thread.interrupted());
+
     election.grant();
     CountDownLatch begun = new CountDownLatch(1);
     FutureTask<Boolean> call =
         new FutureTask<>(
             () ->
-                election.runIfLeader(
+                election.runJobIfLeader(
+                    "report",
                     leadership -> {
                       begun.countDown();
                       work(leadership);
                     }));
     Thread.ofPlatform().start(call);
     begun.await();
-    election.handOver();
-    assertEquals(List.of("3 flushed"), ends);
-    assertTrue(call.get());
+    election.lose();
+
+    assertEquals(List.of("3 dropped"), ends);
+    assertInstanceOf(
+        JobCutShortException.class, assertThrows(ExecutionException.class, call::get).getCause());
   }
 
   @Test

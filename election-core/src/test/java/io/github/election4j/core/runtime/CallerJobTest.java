@@ -6,12 +6,14 @@ package io.github.election4j.core.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.JobCutShortException;
 import io.github.election4j.Leader;
 import io.github.election4j.TaskStatus;
 import io.github.election4j.core.machine.Input;
@@ -25,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -35,9 +37,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Tasks started with runIfLeader()")
-@SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
-class RunIfLeaderTest {
+@DisplayName("The thread that calls runJobIfLeader()")
+class CallerJobTest {
 
   private static <T> FutureTask<T> inBackground(Callable<T> work) {
     FutureTask<T> result = new FutureTask<>(work);
@@ -57,20 +58,25 @@ class RunIfLeaderTest {
     return new DefaultElection(group.parts(), new InMemoryTransportProvider());
   }
 
-  /** Starts a run that ignores its interrupt until it gets a permit. */
+  /** Starts a job that ignores its interrupt until it gets a permit. */
   private static FutureTask<Boolean> stubborn(Election election, Semaphore end) {
     FutureTask<Boolean> call =
         inBackground(
-            () ->
-                election.runIfLeader(leadership -> end.acquireUninterruptibly())
-                    && !Thread.interrupted());
+            () -> {
+              try {
+                return election.runJobIfLeader(
+                    "report", leadership -> end.acquireUninterruptibly());
+              } finally {
+                assertFalse(Thread.interrupted(), "the caller has an interrupt");
+              }
+            });
     Await.until("it runs", end::hasQueuedThreads);
     return call;
   }
 
   @Test
   @DisplayName(
-      "runIfLeader() runs its task only on the active leader, on the caller's thread and with the"
+      "runJobIfLeader() runs its job only on the active leader, on the caller's thread and with the"
           + " current term")
   void onlyOnTheLeader() throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
@@ -79,19 +85,20 @@ class RunIfLeaderTest {
       for (Election member : cluster.members()) {
         assertEquals(
             member.isLeader(),
-            member.runIfLeader(
+            member.runJobIfLeader(
+                "report",
                 leadership -> seen.addAll(List.of(leadership.term(), Thread.currentThread()))));
       }
       Election closed = cluster.member(leader.id());
       closed.close();
-      assertFalse(closed.runIfLeader(seen::add));
+      assertFalse(closed.runJobIfLeader("report", seen::add));
       assertEquals(List.of(leader.term(), Thread.currentThread()), seen);
     }
   }
 
   @Test
   @DisplayName(
-      "runIfLeader() throws the task's exception to the caller, and counts one failure even for"
+      "runJobIfLeader() throws the job's exception to the caller, and counts one failure even for"
           + " nested calls")
   void fails() throws Exception {
     try (InMemoryCluster cluster = Clusters.quick(1)) {
@@ -102,40 +109,43 @@ class RunIfLeaderTest {
           assertThrows(
               IOException.class,
               () ->
-                  leader.runIfLeader(
+                  leader.runJobIfLeader(
+                      "report",
                       outer ->
-                          leader.runIfLeader(
+                          leader.runJobIfLeader(
+                              "report",
                               inner -> {
                                 throw failure;
                               }))));
       assertEquals(new TaskStatus(1, true, false, Optional.of(failure)), leader.tasks());
-      assertTrue(leader.runIfLeader(leadership -> {}));
+      assertTrue(leader.runJobIfLeader("report", leadership -> {}));
       assertFalse(leader.tasks().failing());
     }
   }
 
   @Test
   @DisplayName(
-      "A runIfLeader() task can call resign() or close(), even in a nested call, and the caller's"
+      "A runJobIfLeader() job can call resign() or close(), even in a nested call, and the caller's"
           + " thread is not left interrupted")
   void endsItsLeadership() throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Election first = leader(cluster);
       assertTrue(
-          first.runIfLeader(
+          first.runJobIfLeader(
+              "report",
               outer ->
-                  first.runIfLeader(
+                  first.runJobIfLeader(
+                      "report",
                       inner -> {
                         assertEquals(inner.term(), first.resign(Await.TIMEOUT).term());
-                        new CountDownLatch(1).await();
                       })));
       assertFalse(Thread.interrupted());
       Election second = leader(cluster);
       assertTrue(
-          second.runIfLeader(
+          second.runJobIfLeader(
+              "report",
               leadership -> {
                 second.close();
-                new CountDownLatch(1).await();
               }));
       assertFalse(Thread.interrupted());
       assertEquals(
@@ -145,7 +155,8 @@ class RunIfLeaderTest {
 
   @Test
   @DisplayName(
-      "A hand-over releases the lease only after all concurrent runIfLeader() calls have returned")
+      "A hand-over releases the lease only after all concurrent runJobIfLeader() calls have"
+          + " returned")
   void handOverWaits() throws Exception {
     try (HandDrivenGroup group = new HandDrivenGroup(new TestStore())) {
       group.lead();
@@ -154,7 +165,7 @@ class RunIfLeaderTest {
       List<FutureTask<Boolean>> calls =
           ends.stream().map(end -> stubborn(election(group), end)).toList();
       group.submit(new Input.ResignRequested(Optional.empty()));
-      assertFalse(election(group).runIfLeader(leadership -> {}));
+      assertFalse(election(group).runJobIfLeader("report", leadership -> {}));
       for (int i = 0; i < calls.size(); i++) {
         group.elapse(Duration.ZERO);
         assertEquals(0, group.unanswered("b", PeerRequest.TimeoutNow.class));
@@ -168,8 +179,8 @@ class RunIfLeaderTest {
 
   @Test
   @DisplayName(
-      "A runIfLeader() task that exceeds its grace period is reported, and a closed member keeps"
-          + " its port open until the task returns")
+      "A runJobIfLeader() job that exceeds its grace period is reported, and a closed member keeps"
+          + " its port open until the job returns")
   void overruns() throws Exception {
     try (HandDrivenGroup group = new HandDrivenGroup(new TestStore())) {
       group.lead();
@@ -182,14 +193,16 @@ class RunIfLeaderTest {
       group.submit(new Input.CloseRequested());
       assertFalse(group.parts().driver().inactive().isDone());
       end.release();
-      assertTrue(resultOf(call));
+      assertInstanceOf(
+          JobCutShortException.class,
+          assertThrows(ExecutionException.class, () -> resultOf(call)).getCause());
       assertTrue(group.parts().driver().inactive().isDone());
     }
   }
 
   @Test
   @DisplayName(
-      "During repeated hand-overs, runIfLeader() tasks on different members never overlap, and no"
+      "During repeated hand-overs, runJobIfLeader() jobs on different members never overlap, and no"
           + " caller is left interrupted")
   void stress() throws Exception {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
@@ -223,7 +236,8 @@ class RunIfLeaderTest {
     int stray = 0;
     while (!stop.get()) {
       boolean ran =
-          member.runIfLeader(
+          member.runJobIfLeader(
+              "report",
               leadership -> {
                 assertEquals(1, inside.incrementAndGet());
                 runs.incrementAndGet();
