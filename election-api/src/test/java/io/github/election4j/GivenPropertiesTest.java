@@ -11,12 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.ElectionSettings.Timing;
+import io.github.election4j.internal.engine.ElectionPlan;
+import io.github.election4j.internal.engine.RecoveryPlan;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.internal.settings.Settings;
 import io.github.election4j.spi.ElectionEngine;
-import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.PropertySource;
-import io.github.election4j.spi.RecoveryPlan;
-import io.github.election4j.spi.StartOptions;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
@@ -378,7 +378,7 @@ class GivenPropertiesTest {
                 "replicas=localhost:1,localhost:2,",
                 "replica-address=localhost:1",
                 "replica-staleness=5s"));
-    assertEquals(Duration.ofSeconds(5), replica.replicas().orElseThrow().staleness());
+    assertEquals(Duration.ofSeconds(5), replica.replica().orElseThrow().list().staleness());
     assertFalse(options(builder("id=a", "state=s", "member=a=h:1")).firstTermFromClock());
     assertTrue(
         options(builder("id=a", "state=s", "member=a=h:1", "first-term-from-clock=true"))
@@ -390,13 +390,13 @@ class GivenPropertiesTest {
       "builderFrom() passes the property 'minimum-founders' to the engine, and refuses a value"
           + " above the number of listed replicas")
   void minimumFounders() {
-    assertEquals(1, options(builder("replicas=127.0.0.1:1")).minimumFounders());
+    assertEquals(1, replica(builder("replicas=127.0.0.1:1")).minimumFounders());
     assertEquals(
         2,
-        options(builder("replicas=127.0.0.1:1,127.0.0.1:2", "minimum-founders=2"))
+        replica(builder("replicas=127.0.0.1:1,127.0.0.1:2", "minimum-founders=2"))
             .minimumFounders());
     assertEquals(
-        100, options(builder("replicas=localhost:1", "minimum-founders=100")).minimumFounders());
+        100, replica(builder("replicas=localhost:1", "minimum-founders=100")).minimumFounders());
     assertEquals(
         List.of("minimum-founders is 2; expected at most 1, the number of addresses in replicas"),
         faults(builder("replicas=127.0.0.1:1", "minimum-founders=2")));
@@ -415,11 +415,11 @@ class GivenPropertiesTest {
       "builderFrom() passes the property 'replica-zone' to the engine, and the builder refuses a"
           + " blank or overlong zone name")
   void replicaZone() {
-    assertEquals(Optional.empty(), options(builder("replicas=127.0.0.1:1")).replicaZone());
+    assertEquals(Optional.empty(), replica(builder("replicas=127.0.0.1:1")).zone());
     for (String zone : List.of("eu-west-1a", "Rack 7", "n".repeat(253))) {
       assertEquals(
           Optional.of(zone),
-          options(builder("replicas=127.0.0.1:1", "replica-zone=" + zone)).replicaZone());
+          replica(builder("replicas=127.0.0.1:1", "replica-zone=" + zone)).zone());
     }
     assertEquals(
         List.of("replica-zone is 'west'; expected only together with replicas"),
@@ -431,6 +431,10 @@ class GivenPropertiesTest {
     }
   }
 
+  private static StartOptions.Replica replica(ElectionBuilder builder) {
+    return options(builder).replica().orElseThrow();
+  }
+
   private static StartOptions options(ElectionBuilder builder) {
     List<StartOptions> seen = new ArrayList<>();
     builder.engine(
@@ -438,11 +442,6 @@ class GivenPropertiesTest {
           @Override
           public Election start(ElectionPlan plan, StartOptions options) {
             seen.add(options);
-            return start(plan);
-          }
-
-          @Override
-          public Election start(ElectionPlan plan) {
             throw new ElectionException("nothing is started");
           }
 
@@ -652,7 +651,7 @@ class GivenPropertiesTest {
     String replicas = form.formatted("[::1]:1", "127.0.0.1:2");
     for (ElectionBuilder builder :
         List.of(builder("replicas=" + replicas), builder().replicas(replicas))) {
-      assertEquals("[::1]:1,127.0.0.1:2", options(builder).replicas().orElseThrow().toString());
+      assertEquals("[::1]:1,127.0.0.1:2", replica(builder).list().toString());
       assertEquals("127.0.0.1:2", plan(builder.replicaAddress("127.0.0.1")).self().id());
     }
     assertEquals(

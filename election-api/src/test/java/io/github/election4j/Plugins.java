@@ -6,6 +6,7 @@ package io.github.election4j;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.election4j.internal.engine.ElectionPlan;
 import java.io.IOException;
 import java.lang.module.Configuration;
 import java.lang.module.ModuleFinder;
@@ -26,10 +27,14 @@ import java.util.spi.ToolProvider;
  */
 record Plugins(Path folder) {
 
+  /** An engine needs this package, which the API exports only to the library's own modules. */
+  private static final String PLANS = ElectionPlan.class.getPackageName();
+
   private static final String PROVIDER =
       """
       package plugins;
       import io.github.election4j.*;
+      import io.github.election4j.internal.engine.*;
       import io.github.election4j.spi.*;
       public class %s implements %s {
         public %s() {%s}
@@ -43,13 +48,12 @@ record Plugins(Path folder) {
    */
   private static final String ENGINE =
       """
-      public Election start(ElectionPlan plan) {
+      public Election start(ElectionPlan plan, StartOptions options) {
         return (Election) java.lang.reflect.Proxy.newProxyInstance(
             Engine.class.getClassLoader(),
             new Class<?>[] {Election.class},
             (proxy, method, arguments) -> plan.self().id() + " over " + plan.seams().transport().name());
       }
-      public Election start(ElectionPlan plan, StartOptions options) { return start(plan); }
       public Recovered recover(RecoveryPlan plan) { throw new UnsupportedOperationException(); }
       """;
 
@@ -136,13 +140,17 @@ record Plugins(Path folder) {
     String services = String.join(" ", provides);
     write(
         "module-info", "module %s { requires io.github.election4j; %s }".formatted(name, services));
+    Path classes =
+        compile("--module-path", "--add-exports=io.github.election4j/" + PLANS + "=" + name);
     Configuration configuration =
         ModuleLayer.boot()
             .configuration()
-            .resolve(ModuleFinder.of(compile("--module-path")), ModuleFinder.of(), Set.of(name));
-    return ModuleLayer.boot()
-        .defineModulesWithOneLoader(configuration, Plugins.class.getClassLoader())
-        .findLoader(name);
+            .resolve(ModuleFinder.of(classes), ModuleFinder.of(), Set.of(name));
+    ModuleLayer layer =
+        ModuleLayer.boot()
+            .defineModulesWithOneLoader(configuration, Plugins.class.getClassLoader());
+    Election.class.getModule().addExports(PLANS, layer.findModule(name).orElseThrow());
+    return layer.findLoader(name);
   }
 
   /**
@@ -153,14 +161,18 @@ record Plugins(Path folder) {
     Path classes = compile("--class-path");
     Path services = Files.createDirectories(classes.resolve("META-INF/services"));
     Files.write(services.resolve(service), List.of(providers));
-    return new URLClassLoader(new URL[] {classes.toUri().toURL()}, Plugins.class.getClassLoader());
+    URLClassLoader loader =
+        new URLClassLoader(new URL[] {classes.toUri().toURL()}, Plugins.class.getClassLoader());
+    Election.class.getModule().addExports(PLANS, loader.getUnnamedModule());
+    return loader;
   }
 
-  private Path compile(String pathOption) throws IOException {
+  private Path compile(String pathOption, String... options) throws IOException {
     Path classes = folder.resolve("classes");
     URL location = Election.class.getProtectionDomain().getCodeSource().getLocation();
     String api = Path.of(URI.create(location.toString())).toString();
     List<String> words = new ArrayList<>(List.of(pathOption, api, "-d", classes.toString()));
+    words.addAll(List.of(options));
     try (var files = Files.list(folder)) {
       files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(words::add);
     }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.internal.engine.ReplicaList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -9,12 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.internal.engine.ElectionPlan;
+import io.github.election4j.internal.engine.RecoveryPlan;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.internal.settings.Setting;
 import io.github.election4j.internal.settings.Settings;
 import io.github.election4j.spi.ElectionEngine;
-import io.github.election4j.spi.ElectionPlan;
-import io.github.election4j.spi.RecoveryPlan;
-import io.github.election4j.spi.StartOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -204,14 +204,8 @@ class SpelledKeysTest {
                   plan.settings(),
                   plan.seams().storage(),
                   plan.users(),
-                  options,
-                  options.firstTermFromClock())
+                  options)
               .toString());
-    }
-
-    @Override
-    public Election start(ElectionPlan plan) {
-      return start(plan, StartOptions.DEFAULTS);
     }
 
     @Override

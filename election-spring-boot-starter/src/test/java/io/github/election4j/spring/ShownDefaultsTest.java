@@ -12,13 +12,12 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.Recovered;
 import io.github.election4j.Schedule;
+import io.github.election4j.internal.engine.ElectionPlan;
+import io.github.election4j.internal.engine.RecoveryPlan;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.internal.settings.Setting;
 import io.github.election4j.internal.settings.Settings;
 import io.github.election4j.spi.ElectionEngine;
-import io.github.election4j.spi.ElectionPlan;
-import io.github.election4j.spi.RecoveryPlan;
-import io.github.election4j.spi.ReplicaList;
-import io.github.election4j.spi.StartOptions;
 import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -278,14 +277,19 @@ class ShownDefaultsTest {
       add("storage", plan.seams().storage());
       add("transport", plan.seams().transport().description());
       add("users", plan.users());
-      for (Method method : StartOptions.class.getMethods()) {
-        if (method.getDeclaringClass() == StartOptions.class && method.getParameterCount() == 0) {
-          add("options." + method.getName(), read(method, options));
-        }
-      }
-      // toString() repeats other options, and a list of replicas has no equals().
-      values.remove("options.toString");
-      add("options.replicas", options.replicas().map(ReplicaList::staleness));
+      add("options", options);
+      // A list of replicas has no equals().
+      add(
+          "options.replica",
+          options
+              .replica()
+              .map(
+                  own ->
+                      List.of(
+                          own.list().staleness(),
+                          own.zone(),
+                          own.minimumFounders(),
+                          own.choosesAddress())));
       return ServiceLoader.load(ElectionEngine.class)
           .findFirst()
           .orElseThrow()
@@ -308,11 +312,6 @@ class ShownDefaultsTest {
       } catch (ReflectiveOperationException failure) {
         throw new IllegalStateException(failure);
       }
-    }
-
-    @Override
-    public Election start(ElectionPlan plan) {
-      return start(plan, StartOptions.DEFAULTS);
     }
 
     @Override

@@ -35,9 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks which class uses which, as the JDK's jdeps reads it from the classes (design, section 2).
  *
  * <p>In the core and in the socket transport, neither packages nor classes form a cycle. In the
- * API, the root package uses {@code spi} and {@code settings}, and both use the root package.
- * {@code settings} never uses {@code spi}. {@code ByteTransport} opens the {@code adapter}, which
- * implements {@code spi}.
+ * API, the root package uses {@code spi}, {@code engine} and {@code settings}, and all three use
+ * the root package. {@code settings} never uses {@code spi}. {@code ByteTransport} opens the {@code
+ * adapter}, which implements {@code spi}.
  */
 @DisplayName("The dependencies between the library's classes")
 class ArchitectureTest {
@@ -128,15 +128,15 @@ class ArchitectureTest {
 
   @Test
   @DisplayName(
-      "The packages have no dependency cycles, except among the API package and its SPI, settings"
-          + " and adapter packages")
+      "The packages have no dependency cycles, except among the API package and its SPI, settings,"
+          + " engine and adapter packages")
   void noPackageCycle() {
     assertAcyclic(
         graph(
             type ->
                 packageOf(type)
                     .replaceFirst(
-                        "election4j\\.(spi|internal\\.(settings|adapter))", "election4j")));
+                        "election4j\\.(spi|internal\\.(settings|engine|adapter))", "election4j")));
   }
 
   @Test

@@ -7,7 +7,7 @@ package io.github.election4j.internal.settings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.Member;
-import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.internal.engine.ReplicaList;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ package io.github.election4j.internal.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.internal.engine.ReplicaList;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -13,7 +13,7 @@ import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.ElectionImage.Result;
 import io.github.election4j.cli.testkit.Golden;
-import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.internal.engine.ReplicaList;
 import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

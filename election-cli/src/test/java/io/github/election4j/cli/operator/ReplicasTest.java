@@ -21,7 +21,7 @@ import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Commands;
-import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.internal.engine.ReplicaList;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.SocketTransport;

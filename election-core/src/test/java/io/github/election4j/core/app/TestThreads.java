@@ -8,7 +8,7 @@ import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
 import io.github.election4j.core.platform.ThreadLimiter;
-import io.github.election4j.spi.ElectionPlan.UserThreads;
+import io.github.election4j.internal.engine.ElectionPlan.UserThreads;
 import io.github.election4j.testkit.Await;
 import java.time.Duration;
 

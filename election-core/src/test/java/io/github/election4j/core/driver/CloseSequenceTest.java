@@ -16,7 +16,7 @@ import io.github.election4j.core.machine.Effect.HandOverEnded;
 import io.github.election4j.core.machine.Effect.HandOverOutcome;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.platform.Deadline;
-import io.github.election4j.spi.StartOptions;
+import io.github.election4j.internal.engine.StartOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

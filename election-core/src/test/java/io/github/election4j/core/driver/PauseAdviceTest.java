@@ -12,7 +12,8 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionException;
 import io.github.election4j.Member;
-import io.github.election4j.spi.StartOptions;
+import io.github.election4j.core.testkit.TestOptions;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,7 +135,7 @@ class PauseAdviceTest {
     try (InMemoryNetwork network = new InMemoryNetwork()) {
       builder.volatileVotes().rehearse(false).transport(network.transport()).start().close();
     }
-    StartOptions options = StartOptions.DEFAULTS.withStretchUpTo(builder.stretchUpTo());
+    StartOptions options = TestOptions.stretchingUpTo(builder.stretchUpTo());
     VirtualCluster cluster = VirtualCluster.of(MEMBERS, builder.settings(), options);
     cluster.startAll();
     cluster.pass(Duration.ofMinutes(1));

@@ -11,7 +11,7 @@ import io.github.election4j.Member;
 import io.github.election4j.core.machine.Effect.MembersOutcome;
 import io.github.election4j.core.machine.Effect.MembersProgress;
 import io.github.election4j.core.machine.Input;
-import io.github.election4j.spi.StartOptions;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.wire.VoteRecord;
 import java.time.Duration;
 import java.util.List;

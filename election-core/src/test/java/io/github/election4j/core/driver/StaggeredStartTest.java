@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.SlowRestart;
-import io.github.election4j.spi.StartOptions;
+import io.github.election4j.internal.engine.StartOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

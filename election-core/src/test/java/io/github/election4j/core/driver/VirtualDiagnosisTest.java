@@ -12,7 +12,7 @@ import io.github.election4j.ElectionStatus;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.core.monitor.Monitor;
-import io.github.election4j.spi.StartOptions;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.RequestHeader;

@@ -6,7 +6,7 @@ package io.github.election4j.core.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.internal.engine.ReplicaList;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -11,8 +11,8 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.replicas.facts.Times;
-import io.github.election4j.spi.ReplicaList;
-import io.github.election4j.spi.StartOptions;
+import io.github.election4j.core.testkit.TestOptions;
+import io.github.election4j.internal.engine.ReplicaList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ class WaitsPageTest {
   private final ElectionBuilder defaults = Election.builder("a");
   private final MachineSettings machine =
       GroupDriver.machineSettings(
-          defaults.settings(), StartOptions.DEFAULTS.withStretchUpTo(defaults.stretchUpTo()));
+          defaults.settings(), TestOptions.stretchingUpTo(defaults.stretchUpTo()));
 
   @Test
   @DisplayName(

@@ -18,8 +18,9 @@ import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.internal.engine.ElectionPlan;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.spi.ElectionObserverProvider;
-import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.Observation;
 import io.github.election4j.spi.Observation.Activity;
 import io.github.election4j.spi.Observation.Begun;
@@ -65,7 +66,7 @@ class ObservationsTest {
     for (String id : List.of("a", "b")) {
       Observed observed = new Observed();
       observers.put(id, observed);
-      members.put(id, new CoreElectionEngine().start(plan(id, observed)));
+      members.put(id, new CoreElectionEngine().start(plan(id, observed), StartOptions.DEFAULTS));
     }
     for (Election member : members.values()) {
       member.awaitLeader(BOUND);
@@ -150,7 +151,8 @@ class ObservationsTest {
                     election -> {
                       release.await();
                       return late.observe(election);
-                    }));
+                    }),
+                StartOptions.DEFAULTS);
     try {
       assertEquals("c", alone.awaitLeader(BOUND).id());
       alone.close();
@@ -225,7 +227,7 @@ class ObservationsTest {
     Observed observed = new Observed();
     Election follower =
         new CoreElectionEngine(new HostRegistry(clock))
-            .start(plan("c", List.of("c", "d"), Clusters.CALM, observed));
+            .start(plan("c", List.of("c", "d"), Clusters.CALM, observed), StartOptions.DEFAULTS);
     try (follower;
         Transport leader =
             network.transport().open(new TransportContext("default", Member.of("d", "d"), 1))) {

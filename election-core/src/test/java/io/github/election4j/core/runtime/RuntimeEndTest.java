@@ -20,7 +20,8 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.platform.ManualPlatform;
-import io.github.election4j.spi.ElectionPlan;
+import io.github.election4j.internal.engine.ElectionPlan;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.testkit.Await;
 import java.time.Duration;
 import java.util.List;
@@ -285,7 +286,8 @@ class RuntimeEndTest {
     // On a real clock, the start would stop waiting for the write after an election timeout.
     CoreElectionEngine engine = new CoreElectionEngine(new HostRegistry(new ManualPlatform()));
 
-    ElectionException refused = assertThrows(ElectionException.class, () -> engine.start(plan));
+    ElectionException refused =
+        assertThrows(ElectionException.class, () -> engine.start(plan, StartOptions.DEFAULTS));
     assertTrue(refused.getMessage().contains("no space left"), refused.getMessage());
     assertTrue(store.isClosed());
     assertEquals(0, transport.open());

@@ -17,7 +17,8 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.core.platform.ManualPlatform;
-import io.github.election4j.spi.ElectionPlan;
+import io.github.election4j.internal.engine.ElectionPlan;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
@@ -209,7 +210,8 @@ class SideBySideTest {
     List<Election> elections = new ArrayList<>();
     try {
       for (int group = 0; group < GROUPS; group++) {
-        elections.add(engine.start(withGrantingPeers("g" + group, onHeartbeat)));
+        elections.add(
+            engine.start(withGrantingPeers("g" + group, onHeartbeat), StartOptions.DEFAULTS));
         // The groups start at times that are spread over a whole interval.
         platform.elapse(interval.dividedBy(GROUPS));
       }

@@ -15,7 +15,7 @@ import io.github.election4j.core.driver.VirtualCluster;
 import io.github.election4j.core.driver.VirtualMember;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.runtime.StatusQueries;
-import io.github.election4j.spi.StartOptions;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.wire.VoteRecord;
 import java.net.SocketTimeoutException;
 import java.time.Duration;

@@ -11,10 +11,11 @@ import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.testkit.NodeClock;
+import io.github.election4j.core.testkit.TestOptions;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.simulation.bytes.network.NameService;
 import io.github.election4j.simulation.bytes.network.Network;
 import io.github.election4j.simulation.bytes.network.TransportPlatform;
-import io.github.election4j.spi.StartOptions;
 import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -169,9 +170,7 @@ public final class Host {
     // An empty founder waits for a leader whose times stretch no further than its own.
     List<Integer> ceilings = run.plan().ceilings();
     int ceiling = wasWiped ? Collections.max(ceilings) : run.dice().oneOf(ceilings);
-    return StartOptions.DEFAULTS
-        .withYieldAfter(run.plan().yieldAfter())
-        .withStretchUpTo(timeout.multipliedBy(ceiling));
+    return TestOptions.of(run.plan().yieldAfter(), timeout.multipliedBy(ceiling), false);
   }
 
   /** Closes the member of a group, and starts it again in the same process after a time. */

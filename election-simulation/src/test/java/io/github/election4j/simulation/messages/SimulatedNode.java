@@ -17,9 +17,9 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.NodeClock;
+import io.github.election4j.core.testkit.TestOptions;
 import io.github.election4j.simulation.messages.Cluster.World;
 import io.github.election4j.simulation.messages.NodeFaults.Hazard;
-import io.github.election4j.spi.StartOptions;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.VoteRecord;
@@ -135,10 +135,7 @@ public final class SimulatedNode {
     long ceiling =
         planned.stretched(planned.timing().minElectionNanos(), planned.maxPromiseNanos());
     return GroupDriver.machineSettings(
-        electionSettings(planned),
-        StartOptions.DEFAULTS
-            .withYieldAfter(yieldAfter)
-            .withStretchUpTo(Duration.ofNanos(ceiling)));
+        electionSettings(planned), TestOptions.of(yieldAfter, Duration.ofNanos(ceiling), false));
   }
 
   NodeClock clock() {

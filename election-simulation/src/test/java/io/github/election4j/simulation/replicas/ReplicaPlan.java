@@ -15,7 +15,7 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.replicas.facts.OwnPod;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.testkit.NodeClock;
-import io.github.election4j.spi.StartOptions;
+import io.github.election4j.core.testkit.TestOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -323,8 +323,7 @@ public record ReplicaPlan(
   }
 
   public MachineSettings machineSettings() {
-    return GroupDriver.machineSettings(
-        settings, StartOptions.DEFAULTS.withStretchUpTo(stretchUpTo));
+    return GroupDriver.machineSettings(settings, TestOptions.stretchingUpTo(stretchUpTo));
   }
 
   boolean has(Quirk quirk) {

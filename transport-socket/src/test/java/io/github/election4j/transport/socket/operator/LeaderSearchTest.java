@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.github.election4j.Leader;
-import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.internal.engine.ReplicaList;
 import io.github.election4j.transport.socket.io.Clock;
 import io.github.election4j.transport.socket.io.Deadline;
 import java.io.UncheckedIOException;
