@@ -35,18 +35,9 @@ public record ElectionSettings(
     String group, Timing timing, Lease lease, int minimumQuorum, HandOver handOver) {
 
   /**
-   * The default settings, with the fixed timeouts of {@link Timing#LOCAL}. They differ from the
-   * builder's defaults in two ways:
-   *
-   * <ul>
-   *   <li>The heartbeat interval and the timeouts are shorter, and the lease duration is 150 ms.
-   *       The {@linkplain ElectionBuilder#timing default timing} of a builder has a lease duration
-   *       of 1 s, which is {@linkplain ElectionBuilder#stretchUpTo(Duration) lengthened} after
-   *       delays.
-   *   <li><b>The grace period of 1 s also applies to scheduled jobs,</b> for which the builder's
-   *       {@linkplain ElectionBuilder#taskGrace default} is 15 s. The close timeout is therefore 2
-   *       s instead of 22.5 s while jobs are scheduled.
-   * </ul>
+   * The default settings, but with the fixed timeouts of {@link Timing#LOCAL} and a lease duration
+   * of 150 ms. A builder has a longer {@linkplain ElectionBuilder#timing default timing}, which
+   * {@link ElectionBuilder#settings()} returns.
    */
   public static final ElectionSettings DEFAULTS =
       new ElectionSettings(

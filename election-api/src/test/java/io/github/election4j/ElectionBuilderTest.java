@@ -244,10 +244,6 @@ class ElectionBuilderTest {
     assertEquals(List.of(), faults(valid().yieldAfter(Duration.ZERO)));
     List<Fault> faults = faults(valid().yieldAfter(Duration.ofMillis(1)));
     assertEquals(List.of("yieldAfter"), settingsOf(faults));
-    assertEquals(
-        List.of(),
-        faults(valid().yieldAfter(Duration.ofMillis(1)).settings(ElectionSettings.DEFAULTS)),
-        "other settings replace it");
   }
 
   @Test
@@ -335,7 +331,6 @@ class ElectionBuilderTest {
     assertNamed("grace", () -> builder.taskGrace(null));
     assertNamed("timeout", () -> builder.closeTimeout(null));
     assertNamed("from", () -> builder.allowAdmin(null));
-    assertNamed("newSettings", () -> builder.settings(null));
     assertNamed("name", () -> builder.transport((String) null));
     assertNamed("provider", () -> builder.transport((TransportProvider) null));
     assertNamed("directory", () -> builder.stateDirectory(null));

@@ -182,14 +182,13 @@ class TimingChoiceTest {
 
   @Test
   @DisplayName(
-      "The default timeouts may lengthen automatically, but timeouts that are set by timing() or"
-          + " settings() are fixed")
-  void settingsFixTheTimes() {
+      "The default timeouts may lengthen automatically, but timeouts that are set by timing() are"
+          + " fixed")
+  void presetFixesTheTimes() {
     Duration wide = Timing.WIDE.minElectionTimeout();
     Duration local = Timing.LOCAL.minElectionTimeout();
     assertEquals(wide, Election.builder("a").maxClockDrift(0.05).stretchUpTo());
-    assertEquals(local, Election.builder("a").timing(Timing.LOCAL).stretchUpTo());
-    ElectionBuilder builder = builder("ceiling=9000").settings(ElectionSettings.DEFAULTS);
+    ElectionBuilder builder = Election.builder("a").timing(Timing.LOCAL);
     assertEquals(local, builder.stretchUpTo());
     assertEquals(wide, builder.stretchUpTo(wide).stretchUpTo());
   }

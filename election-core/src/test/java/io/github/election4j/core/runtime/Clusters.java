@@ -5,6 +5,7 @@
 package io.github.election4j.core.runtime;
 
 import io.github.election4j.Election;
+import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionException;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
@@ -72,10 +73,32 @@ final class Clusters {
                 ElectionSettings.AllowAdmin.LOOPBACK));
   }
 
+  static ElectionBuilder builder(String id, ElectionSettings settings) {
+    return configure(Election.builder(id), settings);
+  }
+
+  /** Calls the builder's setter for each value of {@code settings}, except for the group. */
+  static ElectionBuilder configure(ElectionBuilder builder, ElectionSettings settings) {
+    ElectionSettings.Lease lease = settings.lease();
+    if (!lease.promise().equals(settings.timing().minElectionTimeout())) {
+      builder.lease(lease.promise());
+    }
+    return builder
+        .timing(settings.timing())
+        .maxClockDrift(lease.maxClockDrift())
+        .activation(lease.activation())
+        .refusedMeansDead(lease.refusedMeansDead())
+        .minimumQuorum(settings.minimumQuorum())
+        .taskGrace(settings.handOver().taskGrace())
+        .closeTimeout(settings.handOver().closeTimeout())
+        .handOverOnShutdown(settings.handOver().onShutdown())
+        .allowAdmin(settings.handOver().allowAdmin());
+  }
+
   static InMemoryCluster quick(int size) {
     return InMemoryCluster.builder()
         .members(size)
-        .each((id, builder) -> builder.settings(QUICK))
+        .each((id, builder) -> configure(builder, QUICK))
         .start();
   }
 
@@ -89,8 +112,7 @@ final class Clusters {
         .members(size)
         .each(
             (id, builder) ->
-                builder
-                    .settings(CALM)
+                configure(builder, CALM)
                     .listener(recorders.computeIfAbsent(id, key -> new Recorder())))
         .start();
   }

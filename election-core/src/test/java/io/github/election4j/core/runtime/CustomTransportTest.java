@@ -227,8 +227,7 @@ class CustomTransportTest {
   }
 
   private ElectionBuilder soleVoter(List<Member> members) {
-    return Election.builder("a")
-        .settings(Clusters.QUICK)
+    return Clusters.builder("a", Clusters.QUICK)
         .members(members)
         .volatileVotes()
         .rehearse(false)

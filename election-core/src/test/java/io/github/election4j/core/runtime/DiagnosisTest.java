@@ -63,10 +63,7 @@ class DiagnosisTest {
 
   private ElectionBuilder member(String id, String address) {
     ElectionBuilder builder =
-        Election.builder(id)
-            .settings(Clusters.QUICK)
-            .transport(network.transport())
-            .rehearse(false);
+        Clusters.builder(id, Clusters.QUICK).transport(network.transport()).rehearse(false);
     List.of("a", "b", "c")
         .forEach(member -> builder.member(member, member.equals(id) ? address : member));
     return builder;
@@ -162,8 +159,7 @@ class DiagnosisTest {
           + " add the member to an existing cluster")
   void loneJoiner() {
     try (Election joiner =
-        Election.builder("d")
-            .settings(Clusters.QUICK)
+        Clusters.builder("d", Clusters.QUICK)
             .transport(network.transport())
             .volatileVotes()
             .joining("d")
@@ -266,8 +262,7 @@ class DiagnosisTest {
   }
 
   private ElectionBuilder sole(String address, Path state) {
-    return Election.builder("a")
-        .settings(Clusters.QUICK)
+    return Clusters.builder("a", Clusters.QUICK)
         .transport(network.transport())
         .member("a", address)
         .stateDirectory(state);
@@ -275,7 +270,7 @@ class DiagnosisTest {
 
   /** Whose leader stays, so that it can be asked for what it alone knows. */
   private ElectionBuilder calm(String id, Path state) {
-    return member(id, id).settings(Clusters.CALM).stateDirectory(state);
+    return Clusters.configure(member(id, id), Clusters.CALM).stateDirectory(state);
   }
 
   /** The first configuration of a leader is written again under its term. */

@@ -55,9 +55,7 @@ class DiscoveryWarningsTest {
   @DisplayName("syncMembers() warns at the first invalid list, and does not warn of a valid list")
   void invalid() {
     try (Election election =
-        Election.builder("a")
-            .member(SELF)
-            .settings(Clusters.QUICK)
+        Clusters.configure(Election.builder("a").member(SELF), Clusters.QUICK)
             .transport(new HangingTransport())
             .volatileVotes()
             .start()) {
@@ -84,7 +82,7 @@ class DiscoveryWarningsTest {
     try (InMemoryCluster cluster =
         InMemoryCluster.builder()
             .members(2)
-            .each((id, each) -> each.settings(Clusters.CALM).minimumQuorum(2))
+            .each((id, each) -> Clusters.configure(each, Clusters.CALM).minimumQuorum(2))
             .start()) {
       Election leader = cluster.member(Clusters.agreed(cluster).id());
       LoggedLines lines = new LoggedLines(((DefaultElection) leader).parts().log());

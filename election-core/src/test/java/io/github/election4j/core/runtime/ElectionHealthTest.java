@@ -35,11 +35,11 @@ class ElectionHealthTest {
   }
 
   private ElectionBuilder member(String id) {
-    return Election.builder(id).settings(Clusters.CALM).transport(network.transport());
+    return Clusters.builder(id, Clusters.CALM).transport(network.transport());
   }
 
   private ElectionBuilder voter() {
-    return member("a").settings(Clusters.QUICK).member(VOTER).member(OBSERVER);
+    return Clusters.configure(member("a"), Clusters.QUICK).member(VOTER).member(OBSERVER);
   }
 
   private static void awaitHealth(Election member, Condition expected) {
@@ -99,7 +99,7 @@ class ElectionHealthTest {
   void failed() {
     TestStore disk = new TestStore();
     try (Election member =
-        member("a").settings(Clusters.QUICK).voteStore(disk).member(VOTER).start()) {
+        Clusters.configure(member("a"), Clusters.QUICK).voteStore(disk).member(VOTER).start()) {
       awaitHealth(member, Condition.WELL);
       disk.fail();
       // Not reset(), which throws if a pending write has already made the member fail.

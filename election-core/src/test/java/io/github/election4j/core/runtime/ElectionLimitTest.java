@@ -30,9 +30,7 @@ class ElectionLimitTest {
   @TempDir private Path directory;
 
   private ElectionBuilder member(String name) {
-    return Election.builder(name)
-        .member(name, name)
-        .settings(Clusters.QUICK)
+    return Clusters.configure(Election.builder(name).member(name, name), Clusters.QUICK)
         .transport(network.transport())
         .rehearse(false)
         .engine(new CoreElectionEngine(hosts));

@@ -43,10 +43,8 @@ class FounderSearchTest {
 
   private Election start(String id, Supplier<List<Member>> supplier) {
     Election started =
-        Election.builder(id)
-            .member(id, id)
-            .expectMembers(3, supplier)
-            .settings(Clusters.QUICK)
+        Clusters.configure(
+                Election.builder(id).member(id, id).expectMembers(3, supplier), Clusters.QUICK)
             .transport(network.transport())
             .volatileVotes()
             .start();

@@ -43,9 +43,7 @@ class HostTest {
     public static AutoCloseable start(Path state, String group) throws Exception {
       InMemoryNetwork network = new InMemoryNetwork();
       Election election =
-          Election.builder("a")
-              .member("a", "a")
-              .settings(Clusters.QUICK)
+          Clusters.configure(Election.builder("a").member("a", "a"), Clusters.QUICK)
               .group(group)
               .transport(network.transport())
               .stateDirectory(state)

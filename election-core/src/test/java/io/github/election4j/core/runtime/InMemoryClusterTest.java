@@ -127,8 +127,7 @@ class InMemoryClusterTest {
             .members(3)
             .each(
                 (id, builder) ->
-                    builder
-                        .settings(Clusters.CALM)
+                    Clusters.configure(builder, Clusters.CALM)
                         .yieldAfter(steady)
                         .priority(id.equals("n3") ? 9 : 1))
             .start()) {

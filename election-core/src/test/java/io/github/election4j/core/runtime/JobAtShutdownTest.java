@@ -79,9 +79,7 @@ class JobAtShutdownTest {
 
     public static void main(String[] arguments) throws InterruptedException {
       Election election =
-          Election.builder("a")
-              .member("a", "a")
-              .settings(Clusters.QUICK)
+          Clusters.configure(Election.builder("a").member("a", "a"), Clusters.QUICK)
               .transport(new DirectBytes())
               .stateDirectory(Path.of(arguments[0]))
               .taskGrace(Duration.ofSeconds(30))

@@ -114,8 +114,7 @@ class LastActsTest {
 
   private static ElectionBuilder member(
       String id, InMemoryNetwork network, ElectionSettings settings) {
-    return Election.builder(id)
-        .settings(settings)
+    return Clusters.builder(id, settings)
         .member("a", "a")
         .member("b", "b")
         .member("c", "c")

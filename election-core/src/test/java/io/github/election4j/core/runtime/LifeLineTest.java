@@ -88,8 +88,7 @@ class LifeLineTest {
     Recorder recorder = new Recorder();
     try (InMemoryNetwork network = new InMemoryNetwork()) {
       Election member =
-          builder(network, "a")
-              .settings(Clusters.QUICK)
+          Clusters.configure(builder(network, "a"), Clusters.QUICK)
               .voteStore(store)
               .listener(recorder)
               .closeTimeout(Duration.ofMillis(300))
@@ -104,8 +103,7 @@ class LifeLineTest {
   }
 
   private static ElectionBuilder builder(InMemoryNetwork network, String id) {
-    return Election.builder(id)
-        .settings(Clusters.CALM)
+    return Clusters.builder(id, Clusters.CALM)
         .transport(network.transport())
         .member("a", "a")
         .member("b", "b")

@@ -61,9 +61,7 @@ class LossOrderTest {
     List<String> told = new CopyOnWriteArrayList<>();
     try (InMemoryNetwork network = new InMemoryNetwork();
         Election election =
-            Election.builder("only")
-                .member("only", "only")
-                .settings(Clusters.QUICK)
+            Clusters.configure(Election.builder("only").member("only", "only"), Clusters.QUICK)
                 .transport(network.transport())
                 .volatileVotes()
                 .platformThreads()

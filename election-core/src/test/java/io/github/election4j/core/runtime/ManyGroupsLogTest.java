@@ -115,8 +115,7 @@ class ManyGroupsLogTest {
         for (int index = 0; index < GROUPS; index++) {
           String group = "g" + index;
           founders.put(group, ManyGroups.member(network, group).start());
-          Election.builder("b")
-              .settings(Clusters.settings(100, 400, 500, 400))
+          Clusters.builder("b", Clusters.settings(100, 400, 500, 400))
               .group(group)
               .joining("b-" + group)
               .priority(0)
@@ -162,8 +161,7 @@ class ManyGroupsLogTest {
     }
 
     private static ElectionBuilder member(InMemoryNetwork network, String group) {
-      return Election.builder("a")
-          .settings(Clusters.settings(100, 400, 500, 400))
+      return Clusters.builder("a", Clusters.settings(100, 400, 500, 400))
           .group(group)
           .member("a", group)
           .transport(network.transport())

@@ -152,10 +152,11 @@ class MissingClassTest {
     try {
       for (String id : List.of("a", "b")) {
         members.add(
-            Election.builder(id)
-                .member("a", "missing-class-a")
-                .member("b", "missing-class-b")
-                .settings(Clusters.QUICK)
+            Clusters.configure(
+                    Election.builder(id)
+                        .member("a", "missing-class-a")
+                        .member("b", "missing-class-b"),
+                    Clusters.QUICK)
                 .volatileVotes()
                 .rehearse(false)
                 .transport(transport)

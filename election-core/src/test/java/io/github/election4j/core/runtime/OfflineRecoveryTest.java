@@ -131,9 +131,7 @@ class OfflineRecoveryTest {
     List<Member> alone = List.of(Member.of("a", "a"));
     try (InMemoryNetwork network = new InMemoryNetwork()) {
       ElectionBuilder builder =
-          Election.builder("a")
-              .members(alone)
-              .settings(Clusters.QUICK)
+          Clusters.configure(Election.builder("a").members(alone), Clusters.QUICK)
               .transport(network.transport())
               .stateDirectory(directory);
       for (int round = 0; round < 5; round++) {

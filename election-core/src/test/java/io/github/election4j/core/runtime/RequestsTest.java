@@ -78,7 +78,7 @@ class RequestsTest {
 
   private ElectionBuilder member(String... ids) {
     ElectionBuilder builder =
-        Election.builder("a").settings(Clusters.QUICK).transport(transport).volatileVotes();
+        Clusters.builder("a", Clusters.QUICK).transport(transport).volatileVotes();
     List.of(ids).forEach(id -> builder.member(id, id));
     return builder;
   }
@@ -302,8 +302,7 @@ class RequestsTest {
   void answersPeers() throws Exception {
     TestStore store = new TestStore();
     Election election =
-        Election.builder("a")
-            .settings(Clusters.QUICK)
+        Clusters.builder("a", Clusters.QUICK)
             .transport(transport)
             .voteStore(store)
             .member("a", "a")

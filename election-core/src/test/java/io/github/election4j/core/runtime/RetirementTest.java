@@ -49,8 +49,7 @@ final class RetirementTest {
 
   private Election start(String id, String group, String... ids) {
     Election election =
-        Election.builder(id)
-            .settings(Clusters.QUICK)
+        Clusters.builder(id, Clusters.QUICK)
             .group(group)
             .members(Stream.of(ids).map(each -> Member.of(each, each + "-" + group)).toList())
             .transport(network.transport())

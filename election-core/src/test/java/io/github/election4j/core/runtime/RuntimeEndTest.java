@@ -49,8 +49,7 @@ class RuntimeEndTest {
   }
 
   private static ElectionBuilder member(HangingTransport transport, String... ids) {
-    ElectionBuilder builder =
-        Election.builder(ids[0]).settings(QUICK).transport(transport).volatileVotes();
+    ElectionBuilder builder = Clusters.builder(ids[0], QUICK).transport(transport).volatileVotes();
     List.of(ids).forEach(id -> builder.member(id, id));
     return builder;
   }
@@ -140,8 +139,9 @@ class RuntimeEndTest {
   void hasty() {
     for (int i = 0; i < 10; i++) {
       Election election =
-          member(new HangingTransport(), "hasty")
-              .settings(quick(Duration.ZERO, Duration.ofMillis(1)))
+          Clusters.configure(
+                  member(new HangingTransport(), "hasty"),
+                  quick(Duration.ZERO, Duration.ofMillis(1)))
               .start();
       Await.until("it leads", election::isLeader);
       election.close();
@@ -175,8 +175,9 @@ class RuntimeEndTest {
     CountDownLatch release = new CountDownLatch(1);
     Recorder recorder = new Recorder();
     Election election =
-        member(new HangingTransport(), "stubborn")
-            .settings(quick(Duration.ofMillis(50), Duration.ofMillis(400)))
+        Clusters.configure(
+                member(new HangingTransport(), "stubborn"),
+                quick(Duration.ofMillis(50), Duration.ofMillis(400)))
             .listener(recorder)
             .listener((at, event) -> awaitStubbornly(release))
             .start();
@@ -206,8 +207,7 @@ class RuntimeEndTest {
   void hangingStore() {
     TestStore store = new TestStore();
     Election election =
-        Election.builder("hung")
-            .settings(quick(Duration.ofMillis(50), Duration.ofMillis(300)))
+        Clusters.builder("hung", quick(Duration.ofMillis(50), Duration.ofMillis(300)))
             .member("hung", "hung")
             .transport(new HangingTransport())
             .voteStore(store)
@@ -238,8 +238,7 @@ class RuntimeEndTest {
     Recorder recorder = new Recorder();
     HangingTransport transport = new HangingTransport();
     Election election =
-        Election.builder("failing")
-            .settings(QUICK)
+        Clusters.builder("failing", QUICK)
             .member("failing", "failing")
             .transport(transport)
             .voteStore(store)
@@ -300,8 +299,7 @@ class RuntimeEndTest {
   void interruptsDoNotReachTheStore() {
     TestStore store = new TestStore();
     try (Election election =
-        Election.builder("calm")
-            .settings(QUICK)
+        Clusters.builder("calm", QUICK)
             .member("calm", "calm")
             .transport(new HangingTransport())
             .voteStore(store)

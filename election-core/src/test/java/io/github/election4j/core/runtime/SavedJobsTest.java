@@ -48,7 +48,7 @@ class SavedJobsTest {
     try (InMemoryNetwork network = new InMemoryNetwork()) {
       AtomicBoolean hasTicked = new AtomicBoolean();
       for (String id : ids) {
-        ElectionBuilder builder = Election.builder(id).settings(Clusters.QUICK).rehearse(false);
+        ElectionBuilder builder = Clusters.builder(id, Clusters.QUICK).rehearse(false);
         ids.forEach(member -> builder.member(member, member));
         members.add(
             builder.transport(network.transport()).stateDirectory(directory.resolve(id)).start());

@@ -95,9 +95,7 @@ class ShutdownHookTest {
     }
 
     static ElectionBuilder member() {
-      return Election.builder("a")
-          .member("a", "a")
-          .settings(Clusters.QUICK)
+      return Clusters.configure(Election.builder("a").member("a", "a"), Clusters.QUICK)
           .transport(new HangingTransport())
           .volatileVotes()
           .handOverOnShutdown(true);

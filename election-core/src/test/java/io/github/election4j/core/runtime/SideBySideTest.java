@@ -75,9 +75,9 @@ class SideBySideTest {
   }
 
   private ElectionBuilder member(String id, int group, List<String> ids) {
-    return Election.builder(id)
-        .members(ids.stream().map(each -> Member.of(each, each)).toList())
-        .settings(SETTINGS)
+    return Clusters.configure(
+            Election.builder(id).members(ids.stream().map(each -> Member.of(each, each)).toList()),
+            SETTINGS)
         .group("g" + group)
         .transport(networks.get(group).transport())
         .stateDirectory(directory.resolve(id))

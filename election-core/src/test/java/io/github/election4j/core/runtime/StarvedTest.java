@@ -183,8 +183,7 @@ class StarvedTest {
       List<Election> members = new ArrayList<>();
       for (String id : List.of("a", "b", "c")) {
         members.add(
-            Election.builder(id)
-                .settings(SETTINGS)
+            Clusters.builder(id, SETTINGS)
                 .transport(network)
                 .volatileVotes()
                 .member("a", "a")

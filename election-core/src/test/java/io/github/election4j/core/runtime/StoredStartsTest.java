@@ -40,7 +40,7 @@ class StoredStartsTest {
         for (Member member : MEMBERS) {
           Path state = directory.resolve(member.id());
           store(state, member.id(), MEMBERS);
-          ElectionBuilder builder = Election.builder(member.id()).settings(Clusters.QUICK);
+          ElectionBuilder builder = Clusters.builder(member.id(), Clusters.QUICK);
           builder.members(MEMBERS).transport(network.transport()).rehearse(false);
           running.add(builder.stateDirectory(state).start());
         }

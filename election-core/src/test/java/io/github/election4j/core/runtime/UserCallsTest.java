@@ -32,9 +32,7 @@ class UserCallsTest {
   }
 
   private ElectionBuilder only() {
-    return Election.builder("only")
-        .member("only", "only")
-        .settings(Clusters.QUICK)
+    return Clusters.configure(Election.builder("only").member("only", "only"), Clusters.QUICK)
         .transport(network.transport())
         .volatileVotes();
   }
