@@ -9,6 +9,7 @@ import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.transport.socket.SocketTransport;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.PeerReply.HeartbeatReply;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Reply;
@@ -23,6 +24,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -125,6 +127,11 @@ public class CallBenchmark {
     @Override
     public void receive(Request request, Origin origin, Answer answer) {
       answer.reply(handle(request, origin));
+    }
+
+    @Override
+    public CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
+      throw new UnsupportedOperationException("the benchmark sends no envelopes");
     }
   }
 }

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.wire.ControlReply.OrderReply;
 import io.github.election4j.wire.ControlReply.Outcome;
 import io.github.election4j.wire.ControlRequest.ResetRequest;
@@ -43,7 +44,7 @@ class ServedHandlerTest {
           + " refuses requests at any other time")
   void fromServeToClose() throws Exception {
     assertRefused("this member is still starting");
-    served.serve((request, origin) -> REPLY);
+    served.serve((RequestsOnly) (request, origin) -> REPLY);
     assertSame(REPLY, served.handle(new StatusRequest(), ORIGIN));
     served.close();
     assertRefused("this member is closed");
@@ -53,12 +54,13 @@ class ServedHandlerTest {
   @DisplayName("ServedHandler refuses a request if the handler throws or returns null")
   void failures() {
     served.serve(
-        (request, origin) -> {
-          if (request instanceof StatusRequest) {
-            return null;
-          }
-          throw new StackOverflowError("broken");
-        });
+        (RequestsOnly)
+            (request, origin) -> {
+              if (request instanceof StatusRequest) {
+                return null;
+              }
+              throw new StackOverflowError("broken");
+            });
     assertRefused("the member gave no reply");
     RequestRefusedException refused =
         assertThrows(
@@ -73,11 +75,12 @@ class ServedHandlerTest {
     CountDownLatch begun = new CountDownLatch(1_000);
     CountDownLatch gate = new CountDownLatch(1);
     served.serve(
-        (request, origin) -> {
-          begun.countDown();
-          pass(gate);
-          return REPLY;
-        });
+        (RequestsOnly)
+            (request, origin) -> {
+              begun.countDown();
+              pass(gate);
+              return REPLY;
+            });
     List<Future<Reply>> answers = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
       answers.add(handleAside());
@@ -96,11 +99,12 @@ class ServedHandlerTest {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch gate = new CountDownLatch(1);
     served.serve(
-        (request, origin) -> {
-          begun.countDown();
-          pass(gate);
-          return REPLY;
-        });
+        (RequestsOnly)
+            (request, origin) -> {
+              begun.countDown();
+              pass(gate);
+              return REPLY;
+            });
     Future<Reply> answer = handleAside();
     pass(begun);
 
@@ -118,10 +122,11 @@ class ServedHandlerTest {
   @DisplayName("ServedHandler.close() does not wait for the handler that has called it")
   void closeInHandler() throws Exception {
     served.serve(
-        (request, origin) -> {
-          served.close();
-          return REPLY;
-        });
+        (RequestsOnly)
+            (request, origin) -> {
+              served.close();
+              return REPLY;
+            });
     FutureTask<Reply> answer = new FutureTask<>(() -> served.handle(new StatusRequest(), ORIGIN));
     Thread handling = Thread.ofPlatform().start(answer);
 
@@ -145,7 +150,7 @@ class ServedHandlerTest {
     assertDoesNotThrow(() -> served.failed("nobody is told"));
     List<String> reasons = new ArrayList<>();
     served.serve(
-        new RequestHandler() {
+        new RequestsOnly() {
           @Override
           public Reply handle(Request request, Origin origin) {
             return REPLY;

@@ -69,7 +69,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
   }
 
   /** A handler that stores each request's {@code Answer}, so that the test can reply later. */
-  private static final class KeptAnswers implements RequestHandler {
+  private static final class KeptAnswers implements RequestsOnly {
     private final LinkedBlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
 
     @Override
@@ -333,7 +333,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
     nonBlocking(caller.transport());
     Member answerer =
         serving(
-            new RequestHandler() {
+            new RequestsOnly() {
               @Override
               public Reply handle(Request request, Origin origin) {
                 throw new IllegalStateException("receive was to be called");

@@ -5,14 +5,11 @@
 package io.github.election4j.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.github.election4j.Member;
-import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
@@ -28,14 +25,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The part of {@link TransportContract} that covers {@link EnvelopeTransport}. A transport that
- * does not implement that interface fails one test, unless {@link #carriesEnvelopes} returns false.
- * Extend {@link TransportContract}, which includes these tests.
+ * The part of {@link TransportContract} that covers {@link Transport#exchange}. Extend {@link
+ * TransportContract}, which includes these tests.
  */
 public abstract class TransportEnvelopeContract extends TransportRepetitionContract {
   /**
@@ -61,34 +56,13 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
     }
   }
 
-  /**
-   * Returns whether the transport is meant to carry envelopes. Return false only if no member that
-   * uses this transport schedules jobs.
-   *
-   * @return true by default
-   */
-  protected boolean carriesEnvelopes() {
-    return true;
-  }
-
   @Test
-  @DisplayName(
-      "A transport implements EnvelopeTransport and declares its maximum message size, because"
-          + " scheduled jobs require both")
-  void hasWhatJobsNeed() throws Exception {
-    Transport transport = serve("caller").transport();
-
-    assertEquals(
-        carriesEnvelopes(),
-        transport instanceof EnvelopeTransport,
-        "without EnvelopeTransport, members keep no records of their scheduled jobs. Implement that"
-            + " interface or ByteTransport, or override carriesEnvelopes()");
-    if (transport instanceof EnvelopeTransport envelopes) {
-      assertTrue(
-          envelopes.maxMessageBytes() <= largestMessageBytes(),
-          "the transport must declare its limit of %d bytes in maxMessageBytes(), or the engine sends larger envelopes and no job runs"
-              .formatted(largestMessageBytes()));
-    }
+  @DisplayName("A transport declares its maximum message size, because scheduled jobs require it")
+  void declaresSize() throws Exception {
+    assertTrue(
+        serveCaller().maxMessageBytes() <= largestMessageBytes(),
+        "the transport must declare its limit of %d bytes in maxMessageBytes(), or the engine sends larger envelopes and no job runs"
+            .formatted(largestMessageBytes()));
   }
 
   private Member serveAnswerer() throws IOException {
@@ -97,11 +71,8 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
     return member;
   }
 
-  private EnvelopeTransport serveCaller() throws IOException {
-    Transport transport = serve("caller").transport();
-    Assumptions.assumeTrue(
-        transport instanceof EnvelopeTransport, "the transport has no envelopes");
-    return (EnvelopeTransport) transport;
+  private Transport serveCaller() throws IOException {
+    return serve("caller").transport();
   }
 
   /**
@@ -122,22 +93,16 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
     return new Envelope(sender, kind, body);
   }
 
-  /**
-   * Asserts that the exchange fails with an exception other than {@code
-   * UnsupportedOperationException}. An {@code UnsupportedOperationException} would mean that the
-   * peer does not support envelopes, and a leader does not wait for such a peer.
-   */
-  private static void assertFailsButIsSupported(Future<Envelope> reply) {
-    Throwable cause = assertThrows(ExecutionException.class, () -> get(reply)).getCause();
-    assertFalse(cause instanceof UnsupportedOperationException, cause::toString);
+  private static void assertFails(Future<Envelope> reply) {
+    assertThrows(ExecutionException.class, () -> get(reply));
   }
 
   @Test
   @DisplayName(
-      "EnvelopeTransport.exchange() delivers envelopes and replies of any permitted size"
+      "Transport.exchange() delivers envelopes and replies of any permitted size"
           + " unchanged, and identifies the caller")
   void envelopeArrives() throws Exception {
-    EnvelopeTransport caller = serveCaller();
+    Transport caller = serveCaller();
     Member answerer = serveAnswerer();
     int headerBytes = new WireCodec(GROUP).encodeEnvelope(envelope("answerer", 0, 0)).length;
     int limit = Math.min(largestMessageBytes(), caller.maxMessageBytes());
@@ -159,7 +124,7 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
   @DisplayName(
       "An Envelope that is waiting for its reply does not delay other requests or envelopes")
   void envelopeDelaysNothing() throws Exception {
-    EnvelopeTransport caller = serveCaller();
+    Transport caller = serveCaller();
     Member answerer = serveAnswerer();
     Future<Envelope> first = caller.exchange(answerer, envelope("caller", 1, 9), LONG);
     Arrival waiting = arrivalOf(first);
@@ -175,40 +140,25 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
 
   @Test
   @DisplayName(
-      "EnvelopeTransport.exchange() fails with UnsupportedOperationException if the peer's handler"
-          + " does not support envelopes")
-  void envelopeIsUnsupported() throws Exception {
-    EnvelopeTransport caller = serveCaller();
-    Member answerer = serve("answerer").member();
-
-    Future<Envelope> reply = caller.exchange(answerer, envelope("caller", 1, 9), LONG);
-
-    assertInstanceOf(
-        UnsupportedOperationException.class,
-        assertThrows(ExecutionException.class, () -> get(reply)).getCause());
-    assertEquals(7, round(get(async(() -> caller.call(answerer, heartbeat(7), LONG)))));
-  }
-
-  @Test
-  @DisplayName(
-      "EnvelopeTransport.exchange() fails if the peer refuses, does not reply in time or does not"
+      "Transport.exchange() fails if the peer refuses, does not reply in time or does not"
           + " exist, or if the transport is closed")
   void envelopeFails() throws Exception {
-    EnvelopeTransport caller = serveCaller();
+    Transport caller = serveCaller();
     Member answerer = serveAnswerer();
     Envelope request = envelope("caller", 1, 9);
 
     Future<Envelope> refused = caller.exchange(answerer, request, LONG);
     arrivalOf(refused).reply().completeExceptionally(new IOException("refused, for the test"));
-    assertFailsButIsSupported(refused);
+    assertFails(refused);
+    assertEquals(7, round(get(async(() -> caller.call(answerer, heartbeat(7), LONG)))));
 
     Future<Envelope> pending = caller.exchange(answerer, request, Duration.ofDays(1));
     assertEquals(request, arrivalOf(pending).request());
-    assertFailsButIsSupported(caller.exchange(answerer, request, SHORT));
-    assertFailsButIsSupported(caller.exchange(Member.of("nobody", freshAddress()), request, SHORT));
+    assertFails(caller.exchange(answerer, request, SHORT));
+    assertFails(caller.exchange(Member.of("nobody", freshAddress()), request, SHORT));
 
     caller.close();
-    assertFailsButIsSupported(pending);
-    assertFailsButIsSupported(caller.exchange(answerer, request, Duration.ofDays(1)));
+    assertFails(pending);
+    assertFails(caller.exchange(answerer, request, Duration.ofDays(1)));
   }
 }

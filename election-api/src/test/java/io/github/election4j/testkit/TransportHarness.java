@@ -209,7 +209,7 @@ public abstract class TransportHarness {
   /**
    * A handler that replies according to a {@link Script}, and records the calls that it receives.
    */
-  static final class ScriptedHandler implements RequestHandler {
+  static final class ScriptedHandler implements RequestsOnly {
 
     final AtomicInteger begun = new AtomicInteger();
     final LinkedBlockingQueue<Request> received = new LinkedBlockingQueue<>();

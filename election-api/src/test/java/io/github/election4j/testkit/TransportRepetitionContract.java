@@ -155,7 +155,7 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   /**
    * Answers each request with {@code replyAgain()}, whether or not the caller resends the request.
    */
-  private final class RepeatingHandler implements RequestHandler {
+  private final class RepeatingHandler implements RequestsOnly {
 
     @Override
     public Reply handle(Request request, Origin origin) {

@@ -13,6 +13,7 @@ import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.testkit.FreePorts;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ControlReply;
 import io.github.election4j.wire.ControlReply.StatusReply;
@@ -144,7 +145,8 @@ class ProtocolPageTest {
             .orElseThrow();
     Member member = Member.of("a", "127.0.0.1:" + port);
     try (Transport transport = socket.open(new TransportContext("orders", member, 3))) {
-      transport.serve((request, origin) -> request.equals(new StatusRequest()) ? status : null);
+      transport.serve(
+          (RequestsOnly) (request, origin) -> request.equals(new StatusRequest()) ? status : null);
       try (Socket operator = new Socket(InetAddress.getLoopbackAddress(), port)) {
         operator.setSoTimeout(20_000);
         String question = MarkdownBlock.all("hex").getFirst().text();

@@ -12,7 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.ByteTransport;
-import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
@@ -129,7 +128,7 @@ class ByteAdapterTest {
           }
         };
 
-    try (EnvelopeTransport transport = (EnvelopeTransport) openWithCall(hanging)) {
+    try (Transport transport = openWithCall(hanging)) {
       Duration timeout = Duration.ofMillis(20);
       assertThrows(SocketTimeoutException.class, () -> transport.call(PEER, STATUS, timeout));
       assertThrows(ExecutionException.class, transport.exchange(PEER, ENVELOPE, timeout)::get);
@@ -149,7 +148,7 @@ class ByteAdapterTest {
           throw new UnsupportedOperationException("a fault of the transport");
         };
 
-    try (EnvelopeTransport transport = (EnvelopeTransport) openWithCall(failing)) {
+    try (Transport transport = openWithCall(failing)) {
       Future<Envelope> reply = transport.exchange(PEER, ENVELOPE, Await.TIMEOUT);
       assertInstanceOf(
           IOException.class, assertThrows(ExecutionException.class, reply::get).getCause());
@@ -170,8 +169,7 @@ class ByteAdapterTest {
 
     try (Transport transport = openWithCall(noReply)) {
       assertThrows(IOException.class, () -> transport.call(PEER, STATUS, Await.TIMEOUT));
-      Future<Envelope> reply =
-          ((EnvelopeTransport) transport).exchange(PEER, ENVELOPE, Await.TIMEOUT);
+      Future<Envelope> reply = transport.exchange(PEER, ENVELOPE, Await.TIMEOUT);
       assertThrows(ExecutionException.class, reply::get);
     }
 
@@ -182,7 +180,7 @@ class ByteAdapterTest {
   @DisplayName("Calls that hang for one address do not use up the limit of another address")
   void limitForEachAddress() throws IOException {
     CompletableFuture<byte[]> never = new CompletableFuture<>();
-    try (EnvelopeTransport transport = (EnvelopeTransport) openWithCall(never::join)) {
+    try (Transport transport = openWithCall(never::join)) {
       for (int call = 0; call < 1_000; call++) {
         assertFalse(transport.exchange(PEER, ENVELOPE, Await.TIMEOUT).isDone());
       }

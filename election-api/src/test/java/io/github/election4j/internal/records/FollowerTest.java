@@ -27,8 +27,7 @@ class FollowerTest {
       new Members("b", 1, Optional.of("a"), TestRecords.voters(1, "a", "b"));
 
   private final RecordStore store = new RecordStore(name -> false, RecordCodec.MAX_RECORDS_BYTES);
-  private final LegacyMembers legacy = new LegacyMembers();
-  private final Replication follower = new Replication(store, legacy, 1);
+  private final Replication follower = new Replication(store, 1);
   private final List<RecordCall> calls = new ArrayList<>();
 
   private long poll(long seconds) {
@@ -37,9 +36,7 @@ class FollowerTest {
   }
 
   @Test
-  @DisplayName(
-      "A follower with a job probes its leader once a second, until it learns whether the leader"
-          + " keeps records")
+  @DisplayName("A follower with a job probes its leader once a second, until the leader replies")
   void probes() {
     assertEquals(Long.MAX_VALUE, poll(5));
     assertEquals(List.of(), calls);
@@ -50,10 +47,13 @@ class FollowerTest {
     assertEquals(SECOND - 7, poll(6));
     assertEquals(List.of(), calls);
     poll(7);
-    legacy.onHeartbeat("a", 1, 0);
-    calls.removeFirst().receiver().onUnsupported();
+    calls
+        .removeFirst()
+        .receiver()
+        .onReply(RecordMessage.of(RecordMessage.Kind.NOT_FOLLOWING, 1, 0), 7 * SECOND);
 
-    assertTrue(legacy.wasPredecessor());
+    assertEquals(Long.MAX_VALUE, poll(9));
+    assertEquals(List.of(), calls);
   }
 
   @Test

@@ -115,13 +115,9 @@ class RecordCodecTest {
   }
 
   @Test
-  @DisplayName(
-      "RecordCodec throws UnsupportedOperationException for an unknown kind of message, which a"
-          + " later release might send")
+  @DisplayName("RecordCodec refuses an unknown kind of message")
   void unknownKind() {
-    assertThrows(
-        UnsupportedOperationException.class,
-        () -> RecordCodec.decode(new Envelope("a", 8, new byte[0])));
+    assertThrows(IOException.class, () -> RecordCodec.decode(new Envelope("a", 8, new byte[0])));
   }
 
   @Test

@@ -33,8 +33,6 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The replication of job records")
 class ReplicationTest {
   private static final long SECOND = 1_000_000_000;
-  private static final ReadResult CERTAIN = new ReadResult.Certain();
-  private static final ReadResult IN_DOUBT = new ReadResult.InDoubt();
 
   private final Map<String, RecordStore> stores = new HashMap<>();
   private final Map<String, Replication> members = new HashMap<>();
@@ -51,7 +49,7 @@ class ReplicationTest {
 
   private void start(String id) {
     stores.put(id, new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES));
-    members.put(id, new Replication(stores.get(id), new LegacyMembers(), ++starts));
+    members.put(id, new Replication(stores.get(id), ++starts));
     members.values().forEach(member -> member.onPeerRestarted(id));
   }
 
@@ -178,7 +176,7 @@ class ReplicationTest {
     settle();
     unreachable.add("a");
 
-    assertEquals(CERTAIN, lead("c").result());
+    assertFalse(lead("c").isInDoubt());
     assertTrue(stores.get("c").find("job").isPresent());
   }
 
@@ -191,7 +189,7 @@ class ReplicationTest {
     start("a");
     unreachable.add("b");
 
-    assertEquals(IN_DOUBT, lead("c").result());
+    assertTrue(lead("c").isInDoubt());
   }
 
   @Test
@@ -202,10 +200,10 @@ class ReplicationTest {
     lead("a").write(TestRecords.record("job"), true);
     settle();
     List.of("a", "c").forEach(this::start);
-    assertEquals(IN_DOUBT, lead("b").result());
+    assertTrue(lead("b").isInDoubt());
 
     List.of("a", "b", "c").forEach(this::start);
-    assertEquals(CERTAIN, lead("b").result());
+    assertFalse(lead("b").isInDoubt());
   }
 
   @Test
@@ -219,7 +217,7 @@ class ReplicationTest {
     settle();
     start("a");
 
-    assertEquals(IN_DOUBT, lead("a").result());
+    assertTrue(lead("a").isInDoubt());
     assertTrue(stores.get("a").find("job").isPresent());
   }
 
@@ -242,7 +240,7 @@ class ReplicationTest {
         new Configuration(
             new ConfigurationId(0, 1), List.of(new ConfigurationMember("b", "b:7400", 0, true, 8)));
 
-    assertEquals(IN_DOUBT, lead("b").result());
+    assertTrue(lead("b").isInDoubt());
   }
 
   @Test
@@ -252,7 +250,7 @@ class ReplicationTest {
   void silentMember() {
     unreachable.add("c");
 
-    assertEquals(IN_DOUBT, lead("a").result());
+    assertTrue(lead("a").isInDoubt());
   }
 
   @Test
@@ -265,20 +263,7 @@ class ReplicationTest {
     update("b");
     configuration = TestRecords.voters(2, "b");
 
-    assertEquals(IN_DOUBT, lead("b").result());
-  }
-
-  @Test
-  @DisplayName(
-      "A new leader treats its saved job records as possibly incomplete if the other voters do not"
-          + " support job records")
-  void savedRecordsBesideLegacyVoters() {
-    stores.get("a").write(TestRecords.record("job"), term);
-    elect("a");
-    poll().forEach(call -> call.receiver().onUnsupported());
-    update("a");
-
-    assertEquals(IN_DOUBT, members.get("a").writer().orElseThrow().result());
+    assertTrue(lead("b").isInDoubt());
   }
 
   @Test
@@ -294,7 +279,7 @@ class ReplicationTest {
     update("b");
     deliver(reads.getLast());
 
-    assertEquals(CERTAIN, members.get("b").writer().orElseThrow().result());
+    assertFalse(members.get("b").writer().orElseThrow().isInDoubt());
     assertEquals(Optional.empty(), stores.get("b").find("job"));
   }
 
@@ -312,7 +297,7 @@ class ReplicationTest {
     elect("b");
     settle();
 
-    assertEquals(IN_DOUBT, members.get("b").writer().orElseThrow().result());
+    assertTrue(members.get("b").writer().orElseThrow().isInDoubt());
   }
 
   @Test
@@ -332,7 +317,7 @@ class ReplicationTest {
     reads.forEach(this::deliver);
     update("b");
 
-    assertEquals(CERTAIN, members.get("b").writer().orElseThrow().result());
+    assertFalse(members.get("b").writer().orElseThrow().isInDoubt());
     assertTrue(stores.get("b").find("job").isPresent());
   }
 
@@ -351,7 +336,7 @@ class ReplicationTest {
     unreachable.add("a");
     configuration = TestRecords.voters(4, "b");
 
-    assertEquals(CERTAIN, lead("b").result());
+    assertFalse(lead("b").isInDoubt());
   }
 
   @Test
@@ -384,47 +369,6 @@ class ReplicationTest {
   }
 
   @Test
-  @DisplayName(
-      "Beside a voter without records, a write does not wait for a voter that has restarted")
-  void restartBesideLegacyVoter() {
-    elect("a");
-    List<RecordCall> reads = poll();
-    deliver(reads.getFirst());
-    reads.getLast().receiver().onUnsupported();
-    settle();
-    RecordLeader a = members.get("a").writer().orElseThrow();
-    a.write(TestRecords.record("first"), true);
-    settle();
-
-    long position = a.write(TestRecords.record("second"), true);
-    assertFalse(a.isCommitted(position));
-    poll()
-        .getFirst()
-        .receiver()
-        .onReply(RecordMessage.of(RecordMessage.Kind.NOT_FOLLOWING, term, 0), nanos);
-    assertTrue(a.isCommitted(position));
-  }
-
-  @Test
-  @DisplayName("A leader without records removes the doubt of its successor's first term only")
-  void legacyPredecessor() {
-    LegacyMembers legacy = new LegacyMembers();
-    members.put("a", new Replication(stores.get("a"), legacy, ++starts));
-    elect("b");
-    legacy.onHeartbeat("b", term, nanos);
-    legacy.onLegacyLeader(term);
-    update("a");
-    RecordLeader first = lead("a");
-    assertEquals(new ReadResult.AssumedUntil(nanos), first.result());
-    first.recordDoubt(Instant.EPOCH);
-
-    term++;
-    List.of("b", "c").forEach(this::start);
-
-    assertEquals(IN_DOUBT, lead("a").result());
-  }
-
-  @Test
   @DisplayName("A leader ignores job records that it had requested in an earlier leadership")
   void answerOfEarlierTerm() {
     lead("a");
@@ -445,7 +389,7 @@ class ReplicationTest {
   void votersStopWithOldRecords() {
     handOverManyRecords();
 
-    assertEquals(CERTAIN, readUntilOthersStop());
+    assertFalse(readUntilOthersStop().isInDoubt());
   }
 
   @Test
@@ -456,7 +400,7 @@ class ReplicationTest {
     unreachable.add("c");
     settle();
 
-    assertEquals(IN_DOUBT, readUntilOthersStop());
+    assertTrue(readUntilOthersStop().isInDoubt());
   }
 
   @Test
@@ -466,7 +410,7 @@ class ReplicationTest {
     handOverManyRecords();
     term++;
 
-    assertEquals(CERTAIN, readUntilOthersStop());
+    assertFalse(readUntilOthersStop().isInDoubt());
   }
 
   /** Gives the final records of "a" to all members, and returns its successor "b". */
@@ -479,13 +423,13 @@ class ReplicationTest {
   }
 
   /** Elects "c". The others answer one request each, and then leave the cluster. */
-  private ReadResult readUntilOthersStop() {
+  private RecordLeader readUntilOthersStop() {
     elect("c");
     poll().forEach(this::deliver);
     unreachable.addAll(List.of("a", "b"));
     configuration = TestRecords.voters(3, "c");
     settle();
-    return members.get("c").writer().orElseThrow().result();
+    return members.get("c").writer().orElseThrow();
   }
 
   @Test
@@ -525,7 +469,7 @@ class ReplicationTest {
     nanos += SECOND;
     settle();
 
-    assertEquals(CERTAIN, members.get("c").writer().orElseThrow().result());
+    assertFalse(members.get("c").writer().orElseThrow().isInDoubt());
   }
 
   @Test
@@ -539,18 +483,18 @@ class ReplicationTest {
     members.get("b").answer("a", old, update("b"));
     unreachable.add("a");
 
-    assertEquals(IN_DOUBT, lead("c").result());
+    assertTrue(lead("c").isInDoubt());
   }
 
   @Test
-  @DisplayName("A voter trusts a leader of preview 8, whose messages have no incarnation")
-  void appendOfPreview8() {
+  @DisplayName("A message without an incarnation does not make a restarted voter count in a read")
+  void appendWithoutIncarnation() {
     lead("a").write(TestRecords.record("job"), true);
     start("b");
     members.get("b").answer("a", poll().getFirst().request().withIncarnation(0), update("b"));
     unreachable.add("a");
 
-    assertEquals(CERTAIN, lead("c").result());
+    assertTrue(lead("c").isInDoubt());
   }
 
   @Test
@@ -564,7 +508,7 @@ class ReplicationTest {
     old.forEach(this::deliver);
     unreachable.add("a");
 
-    assertEquals(CERTAIN, lead("c").result());
+    assertFalse(lead("c").isInDoubt());
   }
 
   @Test
@@ -580,7 +524,7 @@ class ReplicationTest {
     reads.getLast().receiver().onFailure(nanos);
     settle();
     RecordLeader b = members.get("b").writer().orElseThrow();
-    assertEquals(CERTAIN, b.result());
+    assertFalse(b.isInDoubt());
 
     b.flush();
     poll().forEach(call -> call.receiver().onFailure(nanos));
@@ -609,7 +553,7 @@ class ReplicationTest {
     unreachable.add("c");
     members.get("a").onBootstrapping(1);
 
-    assertEquals(CERTAIN, lead("a").result());
+    assertFalse(lead("a").isInDoubt());
   }
 
   private RecordMessage probe() {
@@ -676,7 +620,7 @@ class ReplicationTest {
     nanos += SECOND;
     poll().getFirst().receiver().onReply(refusal, nanos);
     update("a");
-    assertEquals(IN_DOUBT, members.get("a").writer().orElseThrow().result());
+    assertTrue(members.get("a").writer().orElseThrow().isInDoubt());
   }
 
   @Test
@@ -719,7 +663,7 @@ class ReplicationTest {
     unreachable.add("a");
     configuration = TestRecords.voters(2, "a", "b", "c");
 
-    assertEquals(CERTAIN, lead("b").result());
+    assertFalse(lead("b").isInDoubt());
   }
 
   @Test
@@ -735,25 +679,6 @@ class ReplicationTest {
 
     assertNotEquals(before, after);
     assertTrue(before < 0 && after < 0);
-  }
-
-  @Test
-  @DisplayName(
-      "If most voters keep no records, a write is committed when the other voters have confirmed"
-          + " it")
-  void legacyMajority() {
-    configuration = TestRecords.voters(1, "a", "b", "c", "d", "e");
-    elect("a");
-    List<RecordCall> reads = poll();
-    deliver(reads.removeFirst());
-    reads.forEach(call -> call.receiver().onUnsupported());
-    settle();
-    RecordLeader a = members.get("a").writer().orElseThrow();
-    long position = a.write(TestRecords.record("job"), true);
-    assertFalse(a.isCommitted(position));
-
-    settle();
-    assertTrue(a.isCommitted(position));
   }
 
   @Test
@@ -792,10 +717,8 @@ class ReplicationTest {
     lead("a").write(TestRecords.record("job"), true);
     members.put(
         "b",
-        new Replication(
-            new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES),
-            new LegacyMembers(),
-            ++starts));
+        new Replication(new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES), ++starts));
+
     settle();
 
     assertTrue(members.get("b").isCaughtUp());

@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
 import io.github.election4j.internal.records.JobRecord;
-import io.github.election4j.internal.records.LegacyMembers;
 import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.records.RecordCall;
 import io.github.election4j.internal.records.RecordStore;
@@ -32,8 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("The claims and calls of a leader whose voter may answer late")
 class ClaimTest extends PlayedTimetable {
 
-  private final Replication follower =
-      new Replication(new RecordStore(name -> true, 16_384), new LegacyMembers(), 1);
+  private final Replication follower = new Replication(new RecordStore(name -> true, 16_384), 1);
   private final List<RecordCall> waiting = new ArrayList<>();
   private boolean isSilent;
 
@@ -346,32 +344,6 @@ class ClaimTest extends PlayedTimetable {
 
     assertEquals(List.of(1_000L), ticks("job"));
     assertEquals(Optional.empty(), recordOf("job").running());
-  }
-
-  @Test
-  @DisplayName(
-      "Beside a voter without records, a hand-over waits for a claim instead of retracting it")
-  void besideLegacyVoter() {
-    add("early", every(1_950), 5);
-    add("job", every(2_000), 5);
-    leadWith(
-        call -> {
-          if (call.peer().equals("b")) {
-            answer(call);
-          } else {
-            call.receiver().onUnsupported();
-          }
-        },
-        TestRecords.voters(1, "a", "b", "c"));
-    passTo(1_990);
-    isSilent = true;
-    handOver();
-    passTo(2_300);
-    answerAgain();
-    passTo(2_400);
-
-    assertEquals(List.of(2_300L), starts("job"));
-    assertEquals(2_305, released);
   }
 
   @ParameterizedTest

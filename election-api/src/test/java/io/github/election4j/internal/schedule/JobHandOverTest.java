@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.JobStatus;
-import io.github.election4j.internal.records.LegacyMembers;
 import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordStore;
@@ -116,7 +115,7 @@ class JobHandOverTest extends PlayedTimetable {
    */
   private void leadWithSilentVoter(long runMillis) {
     RecordStore copy = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
-    Replication follower = new Replication(copy, new LegacyMembers(), 1);
+    Replication follower = new Replication(copy, 1);
     add("report", every(60_000).atLeastOnceWithin(Duration.ofSeconds(30)), runMillis);
     lead();
     Members own = new Members("a", term, Optional.of("a"), TestRecords.voters(2, "a", "b", "c"));

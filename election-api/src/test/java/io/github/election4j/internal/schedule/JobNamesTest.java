@@ -101,9 +101,7 @@ class JobNamesTest {
   }
 
   @Test
-  @DisplayName(
-      "A job without a job record is listed as overdue after its scheduled time, provided"
-          + " that the leader keeps job records")
+  @DisplayName("A job without a job record is listed as overdue after its scheduled time")
   void unrecorded() {
     JobNames own = new JobNames(RecordCodec.MAX_RECORDS_BYTES, Instant.MIN, logged::add);
     RecordStore store = new RecordStore(own::contains, RecordCodec.MAX_RECORDS_BYTES);
@@ -111,10 +109,7 @@ class JobNamesTest {
     Now later = new Now(25_000_000_000L, Instant.ofEpochSecond(25));
 
     assertEquals(
-        Optional.of(Instant.ofEpochSecond(10)), own.list(store, later, true).getFirst().nextTick());
-    assertEquals(
-        Optional.of(Instant.ofEpochSecond(30)),
-        own.list(store, later, false).getFirst().nextTick());
+        Optional.of(Instant.ofEpochSecond(10)), own.list(store, later).getFirst().nextTick());
   }
 
   @Test
@@ -132,7 +127,7 @@ class JobNamesTest {
     assertFalse(logged.getFirst().kind().isWarning());
     assertTrue(logged.getFirst().text().startsWith("Job 'launch' has no further tick"));
     RecordStore store = new RecordStore(names::contains, RecordCodec.MAX_RECORDS_BYTES);
-    assertEquals(Optional.empty(), names.list(store, later, true).getFirst().nextTick());
+    assertEquals(Optional.empty(), names.list(store, later).getFirst().nextTick());
   }
 
   @Test
@@ -154,7 +149,7 @@ class JobNamesTest {
     assertTrue(own.size() == 2 && own.contains("b") && !own.contains("c"));
     assertEquals(
         List.of(30L, 30L),
-        own.list(new RecordStore(name -> true, 1_000), start, true).stream()
+        own.list(new RecordStore(name -> true, 1_000), start).stream()
             .map(each -> each.nextTick().orElseThrow().getEpochSecond())
             .toList());
   }
@@ -192,6 +187,6 @@ class JobNamesTest {
     RecordStore store = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
     assertEquals(
         "by '" + expression + "' in Z, at least once within PT6H",
-        names.list(store, START, true).getFirst().schedule());
+        names.list(store, START).getFirst().schedule());
   }
 }

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
 import io.github.election4j.internal.records.JobRecord;
-import io.github.election4j.internal.records.LegacyMembers;
 import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.records.RecordCall;
 import io.github.election4j.internal.records.RecordCodec;
@@ -27,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -46,8 +46,8 @@ abstract class PlayedTimetable {
   record Run(String job, long started, long scheduled) {}
 
   final RecordStore store = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
-  final LegacyMembers legacy = new LegacyMembers();
-  final Replication replication = new Replication(store, legacy, 1);
+  OptionalLong ticksDoneUntilNanos = OptionalLong.empty();
+  final Replication replication = new Replication(store, 1);
   final Map<String, JobState> states = new HashMap<>();
   OpenNames names = new OpenNames();
   final Map<String, Long> durations = new HashMap<>();
@@ -108,6 +108,11 @@ abstract class PlayedTimetable {
     @Override
     public long batchNanos() {
       return states.size() * 2_000L;
+    }
+
+    @Override
+    public OptionalLong ticksDoneUntilNanos() {
+      return ticksDoneUntilNanos;
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -353,11 +354,10 @@ class TickPlannerTest extends PlayedTimetable {
 
   @ParameterizedTest
   @CsvSource({"999, 1000", "1000, 2000"})
-  @DisplayName("A leader without records is assumed to have run the ticks up to its last heartbeat")
-  void legacyPredecessor(long heard, long firstTick) {
+  @DisplayName("A leader skips the ticks that its host reports as done")
+  void ticksDoneElsewhere(long done, long firstTick) {
     add("job", every(1_000), 5);
-    legacy.onLegacyLeader(++term);
-    legacy.onHeartbeat("b", term, nanos(heard));
+    ticksDoneUntilNanos = OptionalLong.of(nanos(done));
     time = 1_500;
     lead();
     passTo(2_500);

@@ -50,7 +50,7 @@ class UnplannedJobsTest extends PlayedTimetable {
     replication.update(led, nanos(time), now().wall());
     RecordMessage.Memory complete = new RecordMessage.Memory(1, 0);
     replication.answer(
-        "b", new RecordMessage(RecordMessage.Kind.APPEND, 1, 0, 0, complete, List.of(), 0), led);
+        "b", new RecordMessage(RecordMessage.Kind.APPEND, 1, 0, 0, complete, List.of(), 1), led);
     return led;
   }
 

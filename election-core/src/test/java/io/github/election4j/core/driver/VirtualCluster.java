@@ -20,7 +20,9 @@ import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Speaker;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Reply;
@@ -37,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -298,6 +301,12 @@ public final class VirtualCluster {
             members.containsKey(callee.id()) ? member(callee.id()).latency : setup.latency();
         VirtualCluster.this.send(
             new Message(call, Optional.empty(), timeline.now() + latency.toNanos()));
+      }
+
+      @Override
+      public CompletableFuture<Envelope> exchange(
+          Member member, Envelope request, Duration timeout) {
+        return RequestsOnly.refusal();
       }
 
       @Override

@@ -15,7 +15,9 @@ import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import io.github.election4j.wire.Reply;
@@ -25,6 +27,7 @@ import io.github.election4j.wire.Sender;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -42,6 +45,11 @@ class BlockingTransportTest {
   private final List<String> results = new CopyOnWriteArrayList<>();
 
   private record Failing(Supplier<? extends Throwable> fault) implements Transport {
+
+    @Override
+    public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+      return RequestsOnly.refusal();
+    }
 
     @Override
     public void serve(RequestHandler handler) {}

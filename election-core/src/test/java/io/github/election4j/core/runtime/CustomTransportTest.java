@@ -20,7 +20,6 @@ import io.github.election4j.core.log.LoggedLines;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.internal.report.MemberReport;
 import io.github.election4j.spi.ByteTransport;
-import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
@@ -73,25 +72,6 @@ class CustomTransportTest {
   private final Logger logger = LoggedLines.coreLogger();
   private final DirectBytes direct = new DirectBytes();
 
-  /** Implements all of {@link Transport}, and so hides the envelopes of the wrapped transport. */
-  private record Wrapper(Transport inner) implements Transport {
-    @Override
-    public void serve(RequestHandler handler) {
-      inner.serve(handler);
-    }
-
-    @Override
-    public Reply call(Member member, Request request, Duration timeout)
-        throws IOException, InterruptedException {
-      return inner.call(member, request, timeout);
-    }
-
-    @Override
-    public void close() {
-      inner.close();
-    }
-  }
-
   private Election start(TransportProvider transport) {
     return Election.builder(SELF.id())
         .members(List.of(SELF, Member.of("b", "absent"), Member.of("c", "away")))
@@ -129,34 +109,6 @@ class CustomTransportTest {
     try (Transport other =
         direct.open(new TransportContext("default", Member.of("b", "there"), 1))) {
       return other.call(SELF, request, Await.TIMEOUT);
-    }
-  }
-
-  @Test
-  @DisplayName(
-      "If jobs are scheduled but the transport is not an EnvelopeTransport, the member warns once"
-          + " and reports the problem in its health status")
-  void noEnvelopes() throws Exception {
-    TransportProvider wrapping =
-        new TransportProvider() {
-          @Override
-          public String name() {
-            return "wrapping";
-          }
-
-          @Override
-          public Transport open(TransportContext context) throws IOException {
-            return new Wrapper(direct.open(context));
-          }
-        };
-    try (Election election = start(wrapping)) {
-      assertFalse(election.health().detail().contains("envelopes"), "without jobs nothing is lost");
-
-      election.schedule("one", HOURLY, run -> {});
-      election.schedule("two", HOURLY, run -> {});
-
-      assertEquals(1, linesWith("EnvelopeTransport"), lines::toString);
-      assertTrue(election.health().detail().contains("keeps no records"));
     }
   }
 

@@ -5,7 +5,6 @@
 package io.github.election4j.core.runtime;
 
 import io.github.election4j.Member;
-import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
@@ -64,7 +63,7 @@ final class HangingTransport implements TransportProvider {
     return new Hanging();
   }
 
-  private final class Hanging implements EnvelopeTransport {
+  private final class Hanging implements Transport {
 
     @Override
     public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {

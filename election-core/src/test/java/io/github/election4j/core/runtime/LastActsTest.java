@@ -19,6 +19,7 @@ import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
@@ -85,6 +86,12 @@ class LastActsTest {
         public Reply call(Member member, Request request, Duration timeout)
             throws IOException, InterruptedException {
           return transport.call(member, request, timeout);
+        }
+
+        @Override
+        public CompletableFuture<Envelope> exchange(
+            Member member, Envelope request, Duration timeout) {
+          return transport.exchange(member, request, timeout);
         }
 
         @Override

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.Role;
 import io.github.election4j.Schedule;
-import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
@@ -139,7 +138,7 @@ class MissingClassTest {
           };
       return (Transport)
           Proxy.newProxyInstance(
-              Transport.class.getClassLoader(), new Class<?>[] {EnvelopeTransport.class}, handler);
+              Transport.class.getClassLoader(), new Class<?>[] {Transport.class}, handler);
     }
   }
 

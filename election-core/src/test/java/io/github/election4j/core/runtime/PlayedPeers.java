@@ -16,8 +16,10 @@ import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.spi.Speaker;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerReply.HeartbeatReply;
 import io.github.election4j.wire.PeerReply.PreVoteReply;
@@ -147,6 +149,11 @@ class PlayedPeers implements TransportProvider, NonBlockingTransport {
   @Override
   public NonBlockingTransport open(TransportContext context) {
     return this;
+  }
+
+  @Override
+  public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+    return RequestsOnly.refusal();
   }
 
   @Override

@@ -7,6 +7,7 @@ package io.github.election4j.core.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.spi.NonBlockingTransport;
+import io.github.election4j.testkit.RequestsOnly;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
@@ -39,13 +40,14 @@ class ReplaceableTransportTest {
     AtomicLong first = new AtomicLong(3);
     AtomicLong second = areShared ? first : new AtomicLong();
     ReplaceableTransport transport =
-        ReplaceableTransport.of(with(first, 1_000), any -> with(first, 0));
+        new ReplaceableTransport(with(first, 1_000), any -> with(first, 0));
 
     transport.replace(
         with(second, 1_001),
-        (request, origin) -> {
-          throw new AssertionError("no request is sent");
-        });
+        (RequestsOnly)
+            (request, origin) -> {
+              throw new AssertionError("no request is sent");
+            });
     second.addAndGet(4);
 
     assertEquals(Map.of("connections-accepted", 7L, EXPIRY, 1_001L), transport.counters());

@@ -21,6 +21,8 @@ import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.RequestsOnly;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.io.BufferedReader;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
@@ -151,6 +154,12 @@ class StarvedTest {
       @Override
       public Transport open(TransportContext context) {
         return new Transport() {
+          @Override
+          public CompletableFuture<Envelope> exchange(
+              Member member, Envelope request, Duration timeout) {
+            return RequestsOnly.refusal();
+          }
+
           @Override
           public void serve(RequestHandler handler) {
             handlers.put(context.self().id(), handler);

@@ -6,15 +6,15 @@ package io.github.election4j.simulation.bytes;
 
 import io.github.election4j.core.driver.PeerHandler;
 import io.github.election4j.spi.Evidence;
-import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestRefusedException;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 
 /** Routes requests and evidence to a driver, and shows the checker each reply and each beat. */
-final class ObservedHandler implements RequestHandler {
+final class ObservedHandler implements RequestsOnly {
 
   private final PeerHandler peers;
   private final MemberChecker checker;

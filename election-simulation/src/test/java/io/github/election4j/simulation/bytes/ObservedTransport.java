@@ -8,12 +8,14 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
@@ -28,6 +30,11 @@ record ObservedTransport(NonBlockingTransport real, MemberChecker checker, Execu
     PeerRequest toPeer = (PeerRequest) request;
     checker.onRequestSent(toPeer);
     real.send(member, request, timeout, new ObservedReceiver(receiver, member.id(), toPeer));
+  }
+
+  @Override
+  public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+    return real.exchange(member, request, timeout);
   }
 
   @Override

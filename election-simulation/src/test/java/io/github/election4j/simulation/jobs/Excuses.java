@@ -4,7 +4,6 @@
  */
 package io.github.election4j.simulation.jobs;
 
-import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 import static io.github.election4j.core.testkit.Nanos.SECOND;
 import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 import static io.github.election4j.simulation.jobs.JobTimes.RECORD_NANOS;
@@ -33,7 +32,6 @@ final class Excuses {
     FEW_REMEMBER("Too few voters remember"),
     END_NOT_REPORTED("A leader fails just after a run"),
     LEADER_LACKS_JOB("A leader lacks the job"),
-    NO_RECORDS("A member keeps no records"),
     CLOCK_SET_BACK("A clock is set back");
 
     /** How the row of the manual begins. */
@@ -46,12 +44,6 @@ final class Excuses {
 
   /** How long a new leader waits for a job to be registered. */
   static final long REGISTRATION_NANOS = 5 * SECOND;
-
-  /** How long before a fault the last heartbeat may have been, with stretched times. */
-  private static final long UNHEARD_NANOS = 2 * SECOND;
-
-  /** After this time, a hand-over to a legacy member no longer avoids ticks. */
-  private static final long PAUSE_NANOS = 500 * MILLISECOND;
 
   /** A record reaches the members, and is then saved within a second. */
   private static final long SAVE_NANOS = 2 * SECOND;
@@ -75,9 +67,6 @@ final class Excuses {
 
   /** The wall times that a leader sees although a clock has shown them over a minute before. */
   private final List<Interval> shownTwice = new ArrayList<>();
-
-  /** The wall times near a fault. */
-  private final List<Interval> nearFaults = new ArrayList<>();
 
   private long shownSince;
 
@@ -127,39 +116,25 @@ final class Excuses {
     shownSince = jumpNanos > MINUTE ? wall + jumpNanos : shownSince;
   }
 
-  /** Takes the wall times at the beginning and at the end of a fault. */
-  void onFault(long beganWall, long endedWall) {
-    nearFaults.add(
-        new Interval(
-            Math.min(beganWall, endedWall) - UNHEARD_NANOS,
-            Math.max(beganWall, endedWall) + UNHEARD_NANOS));
-  }
-
   // ---- what the checks ask
 
   /** The two cases in which a tick can be lost, repeated or run out of order. */
   boolean allowAnything(Job job, long tick) {
     return apply(
-            Excuse.CLOCK_SET_BACK,
-            job,
-            tick,
-            shownTwice.stream().anyMatch(shown -> shown.contains(tick))
-                || (mayHaveFutureRecord(job, tick) && isLastBeforeClockWarning(job, tick)))
-        || apply(
-            Excuse.NO_RECORDS,
-            job,
-            tick,
-            history.plan.hasLegacyMembers() && isUnknownToLegacyMembers(tick));
+        Excuse.CLOCK_SET_BACK,
+        job,
+        tick,
+        shownTwice.stream().anyMatch(shown -> shown.contains(tick))
+            || (mayHaveFutureRecord(job, tick) && isLastBeforeClockWarning(job, tick)));
   }
 
   /**
    * Whether a record from before the clocks were set back may still have existed at a tick. A run
-   * corrects the record, but not in a legacy member or in an old file.
+   * corrects the record, but not in an old file.
    */
   private boolean mayHaveFutureRecord(Job job, long tick) {
     return hadClockSetBack()
-        && (history.hadLegacyMemberSince(setBackAt)
-            || lossesSince(setBackAt) > 0
+        && (lossesSince(setBackAt) > 0
             || history
                 .ticksOf(job)
                 .noneMatch(run -> run.startedAt > setBackAt && run.scheduledNanos < tick));
@@ -233,7 +208,6 @@ final class Excuses {
   private boolean isSaved(JobThread run) {
     long savedAt = run.endedAt + SAVE_NANOS;
     return history.diskOf(run.process().id).isPresent()
-        && !history.plan.hasLegacyMembers()
         && history.oldFileAt < run.startedAt
         && savedAt < run.tenure.endedAt
         && history.wasCalmBetween(run.startedAt, savedAt)
@@ -245,11 +219,6 @@ final class Excuses {
   /** Whether the next leaders may not know how a run has ended. */
   boolean allowUnreported(JobThread run) {
     return apply(Excuse.FEW_REMEMBER, run.job, run.scheduledNanos, mayBeForgotten(run))
-        || apply(
-            Excuse.NO_RECORDS,
-            run.job,
-            run.scheduledNanos,
-            history.hadLegacyMemberSince(run.startedAt))
         || allowAnything(run.job, run.scheduledNanos);
   }
 
@@ -271,14 +240,13 @@ final class Excuses {
             .filter(tenure -> tick <= tenure.process.latestWallOf(tenure.gainedAt))
             .toList();
     return apply(
-            Excuse.FEW_REMEMBER,
-            job,
-            tick,
-            hadFaultSincePlanned(job, warnedAt)
-                && later.stream()
-                    .filter(each -> each.gainedAt <= warnedAt)
-                    .anyMatch(each -> !each.process.memory.hadMajorityIn(each.term)))
-        || apply(Excuse.NO_RECORDS, job, tick, !later.isEmpty() && history.hadLegacyMemberSince(0));
+        Excuse.FEW_REMEMBER,
+        job,
+        tick,
+        hadFaultSincePlanned(job, warnedAt)
+            && later.stream()
+                .filter(each -> each.gainedAt <= warnedAt)
+                .anyMatch(each -> !each.process.memory.hadMajorityIn(each.term)));
   }
 
   /** Orderly restarts pass the records on, however few voters have had the time to receive them. */
@@ -452,23 +420,5 @@ final class Excuses {
   private boolean isCoveredByOtherSchedule(Job job, long tick) {
     return withOtherSchedule(job)
         .anyMatch(tenure -> tick <= tenure.process.latestWallOf(tenure.endedAt));
-  }
-
-  /** A legacy member knows only its own start, and when it last heard its predecessor. */
-  private boolean isUnknownToLegacyMembers(long tick) {
-    return history.isInFault()
-        || nearFaults.stream().anyMatch(near -> near.contains(tick))
-        || history.tenures().anyMatch(tenure -> isUnknownBecauseOf(tenure, tick));
-  }
-
-  private boolean isUnknownBecauseOf(JobTenure tenure, long tick) {
-    long tickAt = history.trueTimeOf(tick);
-    long uncertaintyNanos = history.plan.skewNanos() + 10 * MILLISECOND;
-    if (tenure.endedAt == NEVER) {
-      return tickAt <= tenure.process.startedAt + uncertaintyNanos;
-    }
-    boolean choseItsEnd = tenure.released && tenure.endedAt - tenure.handOverAt < PAUSE_NANOS;
-    long unheardNanos = tenure.released ? uncertaintyNanos : UNHEARD_NANOS;
-    return !choseItsEnd && Math.abs(tickAt - tenure.endedAt) <= unheardNanos;
   }
 }

@@ -10,9 +10,7 @@ import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Timeline;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.internal.records.JobRecord;
-import io.github.election4j.internal.records.LegacyMembers;
 import io.github.election4j.internal.records.Members;
-import io.github.election4j.internal.records.ReadResult;
 import io.github.election4j.internal.records.RecordCall;
 import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordLeader;
@@ -191,7 +189,7 @@ public final class RecordsRun implements Run {
 
   private final class Node {
     private final RecordStore store = new RecordStore(name -> true, maxBatchBytes);
-    private final Replication replication = new Replication(store, new LegacyMembers(), ++starts);
+    private final Replication replication = new Replication(store, ++starts);
     private Members view;
 
     /** The records as this leader has last read or written them, in {@link #readTerm}. */
@@ -272,7 +270,7 @@ public final class RecordsRun implements Run {
 
     private void onRead(RecordLeader own) {
       readTerm = own.term();
-      certainReads += own.result() instanceof ReadResult.Certain ? 1 : 0;
+      certainReads += own.isInDoubt() ? 0 : 1;
       if (store.isEmpty()) {
         // If all members have forgotten, the leader cannot tell its cluster from a new one.
         committed.removeIf(

@@ -71,9 +71,6 @@ public final class SimulatedEnvelopes implements Router.Receiver {
   /** The latest term in which this process has sent all its records to a peer. */
   private long completeTerm;
 
-  /** Whether its release or its transport has no envelopes. */
-  final boolean isLegacy;
-
   /** While this is true, it answers no envelope, as when its worker is starved. */
   boolean isDeaf;
 
@@ -86,19 +83,14 @@ public final class SimulatedEnvelopes implements Router.Receiver {
   /** The envelopes that this process has received, which a broker may deliver again. */
   private final List<Arrival> received = new ArrayList<>();
 
-  SimulatedEnvelopes(JobProcess process, String id, boolean isLegacy) {
+  SimulatedEnvelopes(JobProcess process, String id) {
     router.tryAdd(GROUP, id, this);
     this.process = process;
-    this.isLegacy = isLegacy;
   }
 
   public CompletableFuture<Envelope> exchange(
       String peer, Envelope request, Duration timeout, Route route) {
     CompletableFuture<Envelope> reply = new CompletableFuture<>();
-    if (isLegacy) {
-      reply.completeExceptionally(new UnsupportedOperationException("a legacy member"));
-      return reply;
-    }
     RecordMessage message = decode(request);
     checkIsNeeded(peer, message);
     checkReadIsFinal(message);
@@ -172,7 +164,7 @@ public final class SimulatedEnvelopes implements Router.Receiver {
       CompletableFuture<Envelope> reply, Calls.Call<Envelope> call, byte[] bytes) {
     try {
       reply.complete(call.decodeReply(bytes));
-    } catch (IOException | UnsupportedOperationException refused) {
+    } catch (IOException refused) {
       reply.completeExceptionally(refused);
     }
   }
@@ -184,9 +176,6 @@ public final class SimulatedEnvelopes implements Router.Receiver {
 
   @Override
   public CompletableFuture<Envelope> onEnvelope(Envelope request, RequestHandler.Origin origin) {
-    if (isLegacy) {
-      return CompletableFuture.failedFuture(new UnsupportedOperationException("a legacy member"));
-    }
     return isDeaf ? new CompletableFuture<>() : process.handler().exchange(request, origin);
   }
 

@@ -8,9 +8,9 @@
  * ticks run. Start reading at {@code JobStory}.
  *
  * <p>{@code JobSimulationTest} runs the real driver, timetable and records in virtual time. Each
- * seed chooses jobs, clock skew, a share of legacy members and a story, such as rolling restarts,
- * deployments, crashes, freezes, partitions or a step of the wall clock. Replicas get rolling
- * updates, which change the members.
+ * seed chooses jobs, clock skew and a story, such as rolling restarts, deployments, crashes,
+ * freezes, partitions or a step of the wall clock. Replicas get rolling updates, which change the
+ * members.
  *
  * <p>{@code TickPromise} checks that a tick starts at most once and is not lost without a warning.
  * {@code Excuses} has the only exceptions, which the manual lists. Each rule has a planted fault.

@@ -11,7 +11,6 @@ import io.github.election4j.simulation.jobs.JobProcess;
 import io.github.election4j.simulation.jobs.SimulatedEnvelopes;
 import io.github.election4j.simulation.messages.Messenger.CallTimeouts;
 import io.github.election4j.simulation.messages.Messenger.OutgoingCall;
-import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
@@ -34,7 +33,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * The transport of one process: the SPI towards the driver, and the {@link Messenger} towards the
  * network. What arrives waits while the process is paused.
  */
-final class SimulatedTransport implements NonBlockingTransport, EnvelopeTransport {
+final class SimulatedTransport implements NonBlockingTransport {
 
   /** One instance, because a stack trace for each lost message would slow the simulation down. */
   @SuppressWarnings("StaticAssignmentOfThrowable")

@@ -15,6 +15,7 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Reply;
 import java.io.IOException;
@@ -73,9 +74,10 @@ class InMemoryNetworkTest {
     Member broken = Member.of("broken", "broken");
     Transport transport = network.transport().open(new TransportContext("group", broken, 1));
     transport.serve(
-        (request, origin) -> {
-          throw new StackOverflowError("a fault of the handler, for the test");
-        });
+        (RequestsOnly)
+            (request, origin) -> {
+              throw new StackOverflowError("a fault of the handler, for the test");
+            });
     IOException failed =
         assertThrows(
             IOException.class, () -> a.transport.call(broken, Node.heartbeat(1), Node.LONG));

@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.wire.ControlReply.OrderReply;
 import io.github.election4j.wire.ControlReply.Outcome;
 import io.github.election4j.wire.ControlRequest.StatusRequest;
@@ -96,7 +96,7 @@ class InMemoryTransportProviderTest {
     return new InMemoryTransportProvider().open(new TransportContext("group", member, 1));
   }
 
-  private static final class AlwaysDone implements RequestHandler {
+  private static final class AlwaysDone implements RequestsOnly {
     @Override
     public Reply handle(Request request, Origin origin) {
       return DONE;

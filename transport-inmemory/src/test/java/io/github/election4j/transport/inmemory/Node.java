@@ -6,9 +6,9 @@ package io.github.election4j.transport.inmemory;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.Evidence;
-import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerReply.HeartbeatReply;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
 
 /** A member that answers every heartbeat and remembers what reached it. Its address is its id. */
-final class Node implements RequestHandler {
+final class Node implements RequestsOnly {
 
   /** The timeout of a call that nothing stands in the way of. */
   static final Duration LONG = Duration.ofSeconds(20);

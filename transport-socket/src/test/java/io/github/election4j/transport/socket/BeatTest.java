@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.transport.socket.connection.ConnectionInternals;
 import io.github.election4j.transport.socket.io.VirtualNetwork;
 import io.github.election4j.transport.socket.wiring.SocketProvider;
@@ -45,7 +45,7 @@ class BeatTest {
   private Transport serving;
 
   /** Lets its reply to each request stand that is to be repeated. */
-  private final class Agreeing implements RequestHandler {
+  private final class Agreeing implements RequestsOnly {
 
     @Override
     public Reply handle(Request request, Origin origin) {

@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.ReplyReceiver;
-import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.transport.socket.frame.CorrelationId;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Hello;
@@ -59,7 +59,7 @@ class BusyPortTest {
     }
   }
 
-  private final class Slow implements RequestHandler, ReplyReceiver {
+  private final class Slow implements RequestsOnly, ReplyReceiver {
 
     @Override
     public Reply handle(Request request, Origin origin) {

@@ -12,6 +12,7 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.FreePorts;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.transport.socket.frame.CorrelationId;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Frames;
@@ -53,7 +54,7 @@ class EchoAtFollowerTest {
     Member self = Member.of("b", FreePorts.nextAddress());
     follower = (Endpoint) Patient.transport().open(new TransportContext(Node.GROUP, self, 1));
     follower.serve(
-        new RequestHandler() {
+        new RequestsOnly() {
           @Override
           public Reply handle(Request request, Origin origin) {
             return GRANTED;

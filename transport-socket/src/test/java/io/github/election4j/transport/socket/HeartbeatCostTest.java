@@ -13,6 +13,7 @@ import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.Turn;
 import io.github.election4j.testkit.FreePorts;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.transport.socket.io.NioInternals;
 import io.github.election4j.transport.socket.wiring.Endpoint;
 import io.github.election4j.wire.PeerReply.HeartbeatReply;
@@ -38,7 +39,7 @@ class HeartbeatCostTest {
   private static final Duration RPC_TIMEOUT = Duration.ofSeconds(20);
 
   /** Grants heartbeats on the thread that reads them, as the engine does. */
-  private static final class Follower implements RequestHandler {
+  private static final class Follower implements RequestsOnly {
     private final Queue<String> threads = new ConcurrentLinkedQueue<>();
 
     @Override

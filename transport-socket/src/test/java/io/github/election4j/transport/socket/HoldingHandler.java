@@ -4,14 +4,14 @@
  */
 package io.github.election4j.transport.socket;
 
-import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
 /** Leaves each request unanswered without blocking, as a handler on a virtual network must. */
-final class HoldingHandler implements RequestHandler {
+final class HoldingHandler implements RequestsOnly {
 
   final Queue<Answer> answers = new ArrayDeque<>();
 

@@ -6,11 +6,11 @@ package io.github.election4j.transport.socket;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.Evidence;
-import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.transport.socket.io.NioInternals;
 import io.github.election4j.transport.socket.io.NioPlatform;
 import io.github.election4j.transport.socket.wiring.Endpoint;
@@ -45,7 +45,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * A member under test: its transport, and a handler that grants heartbeats and says what it saw.
  */
-final class Node implements RequestHandler, AutoCloseable {
+final class Node implements RequestsOnly, AutoCloseable {
 
   static final String GROUP = "test";
 

@@ -6,6 +6,7 @@ package io.github.election4j.transport.socket;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.Transport;
+import io.github.election4j.testkit.RequestsOnly;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -45,7 +46,7 @@ final class PeerProcess {
 
   /** What a class of these tests needs in a process without modules. */
   static String classPath() {
-    return Stream.of(PeerProcess.class, SocketTransport.class, Transport.class)
+    return Stream.of(PeerProcess.class, RequestsOnly.class, SocketTransport.class, Transport.class)
         .map(PeerProcess::rootOf)
         .distinct()
         .collect(Collectors.joining(File.pathSeparator));

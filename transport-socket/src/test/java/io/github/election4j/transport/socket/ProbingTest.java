@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.Evidence;
-import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.io.VirtualNetwork;
 import io.github.election4j.transport.socket.peer.PeerConnector;
@@ -62,7 +62,7 @@ class ProbingTest {
     FULL_PORT
   }
 
-  private record Handler(List<String> events) implements RequestHandler {
+  private record Handler(List<String> events) implements RequestsOnly {
 
     @Override
     public Reply handle(Request request, Origin origin) {

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.github.election4j.Member;
-import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.FreePorts;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Frames;
 import io.github.election4j.transport.socket.io.Address;
@@ -94,7 +94,7 @@ class ReleasedPeerTest {
         Socket caller =
             new Socket(InetAddress.getLoopbackAddress(), Address.parse(self.address()).port())) {
       member.serve(
-          new RequestHandler() {
+          new RequestsOnly() {
             @Override
             public Reply handle(Request request, Origin origin) throws RequestRefusedException {
               if (((Heartbeat) request).header().round() == 2) {

@@ -5,7 +5,6 @@
 package io.github.election4j.transport.socket;
 
 import io.github.election4j.Member;
-import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
@@ -42,8 +41,7 @@ class SharedPortContractTest extends SocketTransportContractTest {
   }
 
   /** The neighbours have the same peers, so they share the connections, too. */
-  private record Shared(Endpoint endpoint, List<Node> neighbours)
-      implements NonBlockingTransport, EnvelopeTransport {
+  private record Shared(Endpoint endpoint, List<Node> neighbours) implements NonBlockingTransport {
 
     @Override
     public void serve(RequestHandler handler) {

@@ -15,6 +15,7 @@ import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.transport.socket.connection.ConnectionInternals;
 import io.github.election4j.transport.socket.frame.Hello;
 import io.github.election4j.transport.socket.io.Address;
@@ -106,7 +107,7 @@ class SurvivalTest {
   void survivesAHandlerThatThrowsErrors() throws Exception {
     AtomicInteger evidence = new AtomicInteger();
     RequestHandler broken =
-        new RequestHandler() {
+        new RequestsOnly() {
           @Override
           public Reply handle(Request request, Origin origin) {
             throw new IllegalStateException("receive was to be called");
@@ -162,7 +163,7 @@ class SurvivalTest {
     try (endpoint;
         Node b = Node.serve("b")) {
       endpoint.serve(
-          new RequestHandler() {
+          new RequestsOnly() {
             @Override
             public Reply handle(Request request, Origin origin) {
               return Node.granted((Heartbeat) request);

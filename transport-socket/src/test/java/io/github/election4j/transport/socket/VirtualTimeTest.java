@@ -10,9 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Member;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.NonBlockingTransport;
-import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.transport.socket.connection.Timeouts;
 import io.github.election4j.transport.socket.io.VirtualNetwork;
 import io.github.election4j.transport.socket.limit.Limit;
@@ -44,7 +44,7 @@ class VirtualTimeTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
   /** Repeats its replies, and records its evidence. */
-  private record Handler(List<String> events) implements RequestHandler {
+  private record Handler(List<String> events) implements RequestsOnly {
 
     @Override
     public Reply handle(Request request, Origin origin) {

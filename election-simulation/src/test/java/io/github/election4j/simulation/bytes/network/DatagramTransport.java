@@ -18,6 +18,7 @@ import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.transport.socket.io.Address;
 import io.github.election4j.transport.socket.io.Deadline;
 import io.github.election4j.transport.socket.io.Resolver;
@@ -67,6 +68,11 @@ final class DatagramTransport implements NonBlockingTransport, Router.Receiver {
     if (!own.router.tryAdd(group, context.self().id(), this)) {
       throw new IllegalStateException(group + " is open twice");
     }
+  }
+
+  @Override
+  public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+    return RequestsOnly.refusal();
   }
 
   @Override
