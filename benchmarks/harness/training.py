@@ -1,4 +1,4 @@
-"""An ahead-of-time cache for a program that uses this library, as module-info-docs/examples/jlink/README.md has users train theirs."""
+"""An ahead-of-time cache for a program that uses this library, as module-info-docs/examples/jlink/faster-failover.sh has users train theirs."""
 
 import os
 

@@ -133,16 +133,15 @@ class RecipesTest {
     Path readme = example.resolve("README.md");
     String printed = MarkdownBlock.find(readme, "a leads").text();
     assertEquals(printed, run(MarkdownBlock.find(readme, "--output image").text()));
-    for (String recipe : List.of("strip --strip-all", "--output runtime")) {
-      assertEquals(printed, run(MarkdownBlock.find(readme, recipe).text()), recipe);
+    for (String recipe : List.of("smaller-image.sh", "class-path.sh")) {
+      assertEquals(printed, run("sh " + recipe), recipe);
     }
     ModulesTest.jar(folder.resolve("lib/election-cli.jar"), "election-cli");
     ModulesTest.jar(folder.resolve("lib/udp.jar"), "module-info-docs/examples/transport-udp");
-    String withCommand = MarkdownBlock.find(readme, "--output with-command").text();
-    assertEquals(printed, run(PORT.matcher(withCommand).replaceAll(it -> ports.get(it.group()))));
+    assertEquals(printed, run("sh with-command.sh"));
     // Earlier releases of Java have no such cache. The recipe's last line checks its contents.
     if (Runtime.version().feature() >= 25) {
-      run(MarkdownBlock.find(readme, "-XX:AOTCacheOutput").text());
+      run("sh faster-failover.sh");
     }
   }
 
