@@ -14,7 +14,20 @@ import org.springframework.context.event.EventListener;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 
-/** The manual's recipe for a listener that runs on the leader only. */
+/**
+ * A JMS listener that runs on the leader only. Set {@code spring.jms.listener.auto-startup =
+ * false}, and {@code election.task-grace} above the time of your slowest message. That grace period
+ * also applies to scheduled jobs.
+ *
+ * <p>The container's {@code stop()} does not wait for its message, so each message is a job, for
+ * which a hand-over waits. A refused or interrupted message is delivered again, possibly while the
+ * old leader still handles it. So make its handling idempotent, check the term, and keep Spring
+ * Boot's transacted session.
+ *
+ * <p>For Kafka, use {@code @KafkaListener}, {@code KafkaListenerEndpointRegistry} and {@code
+ * spring.kafka.listener.auto-startup}, and keep automatic commits off. A hand-over can use two
+ * delivery attempts, so a custom error handler must allow at least three.
+ */
 class OrderListener {
 
   final ApplicationContext context;

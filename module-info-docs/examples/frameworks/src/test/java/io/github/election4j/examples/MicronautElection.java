@@ -31,7 +31,27 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** The member of this process, as a bean of Micronaut. */
+/**
+ * The member of this process, as a bean of Micronaut. Copy this class with {@code
+ * ElectionReadiness}, the readiness check, and {@code ElectionMetrics}, the meters for Micrometer.
+ *
+ * <ul>
+ *   <li>Inject the {@code Election}, and register your jobs in the constructor of a
+ *       {@code @Context} bean.
+ *   <li>Set {@code micronaut.lifecycle.graceful-shutdown.enabled=true}.
+ *   <li>Use Micronaut's {@code @Transactional(rollbackFor = Exception.class)}, so that an {@code
+ *       InterruptedException} rolls a job back.
+ *   <li>Without a server, end {@code main} with {@code election.awaitStop()}.
+ * </ul>
+ *
+ * <p>Every setting is then a property or a variable. Write a list as one value with commas, because
+ * Micronaut merges indexed keys from all sources.
+ *
+ * <p>The member may lead when the application is ready. At a shutdown it hands over without waiting
+ * for requests to drain. Allow time for both; the framework's shutdown timeout does not limit the
+ * hand-over. On Kubernetes, add the dependency {@code election-kubernetes}, and put the probes
+ * {@code /health/liveness} and {@code /health/readiness} into the manifest {@code java.yaml}.
+ */
 @Factory
 class MicronautElection {
 

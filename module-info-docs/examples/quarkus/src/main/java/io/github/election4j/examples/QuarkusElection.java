@@ -24,7 +24,29 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Liveness;
 import org.eclipse.microprofile.health.Readiness;
 
-/** The member of this process, as a bean of Quarkus. */
+/**
+ * The member of this process, as a bean of Quarkus. Copy this class with {@code ElectionReadiness},
+ * the readiness check, and {@code ElectionMetrics}, the meters for Micrometer.
+ *
+ * <ul>
+ *   <li>Inject the {@code Election}, and register your jobs in a method with the parameter
+ *       {@code @Observes Startup event}.
+ *   <li>Set {@code quarkus.shutdown.delay-enabled=true} at build time, and {@code
+ *       quarkus.shutdown.timeout} above your longest request.
+ *   <li>Use Jakarta's {@code @Transactional(rollbackOn = Exception.class)}, so that an {@code
+ *       InterruptedException} rolls a job back.
+ *   <li>A job has no request context, unlike a {@code @Scheduled} method. If the job needs that
+ *       context, put {@code @ActivateRequestContext} on the bean's method that it calls.
+ * </ul>
+ *
+ * <p>Every setting is then a property or a variable. Write a list as one value with commas, because
+ * Quarkus merges indexed keys from all sources.
+ *
+ * <p>The member may lead when the application is ready. At a shutdown it hands over without waiting
+ * for requests to drain. Allow time for both; the framework's shutdown timeout does not limit the
+ * hand-over. On Kubernetes, add the dependency {@code election-kubernetes}, and put the probes
+ * {@code /q/health/live} and {@code /q/health/ready} into the manifest {@code java.yaml}.
+ */
 @Dependent
 class QuarkusElection {
 
