@@ -24,7 +24,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page alternatives.md shows the body of {@link #start}. */
+/**
+ * {@link #start} is the recipe for members whose peers change. Give the first members the same
+ * {@code initialMembers}. Leave that list empty for later members, and for all members once the
+ * voters have changed.
+ */
 @DisplayName("The example of a changing peer list")
 @Tag("thorough")
 class ChangingPeersTest {
