@@ -3,6 +3,9 @@
 #
 # Without an image, start the command like this:
 #   java --module-path lib --module io.github.election4j.cli/io.github.election4j.cli.Main
+#
+# Neither way uses the script bin/election of the command's own image. So JAVA_TOOL_OPTIONS reaches the member too, the locale may not be UTF-8
+# (set LC_ALL=C.UTF-8), and in a container orphans are not reaped (use `docker run --init`).
 set -eu
 
 jlink --module-path lib \

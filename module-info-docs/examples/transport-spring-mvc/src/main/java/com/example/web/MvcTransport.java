@@ -33,7 +33,15 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Carries the election over one route of the service's own web server. The starter uses this
- * transport because it is a bean.
+ * transport because it is a bean. Copy the example's {@code application.properties} too. The
+ * command reaches the route {@code /election/} through the HTTP example, whose {@code ROUTE} must
+ * then include any context path.
+ *
+ * <p>Each request is signed with the secret in {@code HTTP_TRANSPORT_SECRET}. Use HTTPS in an
+ * untrusted network, which could replay requests and forge replies. The client uses the JVM's trust
+ * store, not {@code server.ssl}, so that store must trust the members' certificates, and each
+ * certificate must name the member's listed host or IP address. A host name must not contain an
+ * underscore.
  */
 @RestController
 class MvcTransport implements ByteTransport {

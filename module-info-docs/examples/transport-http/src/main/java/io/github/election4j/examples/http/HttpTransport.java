@@ -24,6 +24,14 @@ import java.util.Optional;
 /**
  * Adds one route to a server of the application. A request is a POST to {@code
  * HOST:PORT/election/}, and the response contains the reply.
+ *
+ * <p>Set {@code -Dsun.net.httpserver.nodelay=true}, or a reply can wait for 40 ms. For members with
+ * HTTPS, run the command with {@code HTTP_TRANSPORT_SCHEME=https}.
+ *
+ * <p>Each request is signed with the secret in {@code HTTP_TRANSPORT_SECRET}. Use HTTPS in an
+ * untrusted network, which could replay requests and forge replies. The client uses the JVM's trust
+ * store, so that store must trust the members' certificates, and each certificate must name the
+ * member's listed host or IP address. A host name must not contain an underscore.
  */
 public final class HttpTransport implements ByteTransport {
 

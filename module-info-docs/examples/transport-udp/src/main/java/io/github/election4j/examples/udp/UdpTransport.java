@@ -17,7 +17,12 @@ import java.util.Optional;
 
 /**
  * One datagram is one message, and an address is {@code HOST:PORT}. The senders are unproved, so
- * use this transport only in a private network.
+ * use this transport only in a private network. An unanswered request is sent again.
+ *
+ * <p>A message has at most 1,200 bytes. Such a small limit delays the first tick after a failover,
+ * by about 2 * jobs * 170 bytes / (limit - 200 bytes) round trips, because the new leader reads and
+ * resends all records. For 10,000 jobs with short names, that is 3,400 round trips with 1,200
+ * bytes, and 210 with 16 KiB or more.
  */
 public final class UdpTransport implements ByteTransport {
 
