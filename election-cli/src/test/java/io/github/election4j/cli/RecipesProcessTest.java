@@ -61,7 +61,7 @@ class RecipesProcessTest {
   @BeforeEach
   void choosePorts() throws Exception {
     shell = new Shell(folder);
-    ports = FreePorts.next(4);
+    ports = FreePorts.next(5);
   }
 
   @AfterEach
@@ -145,6 +145,30 @@ class RecipesProcessTest {
 
     follow(Manual.block(OPERATIONS, "members add").replace("c=10.0.0.3", "b=10.0.0.2"));
     assertEquals("witness", kindOf("b"));
+  }
+
+  @Test
+  @DisplayName(
+      "The manual's growth gives five voters under the same leader, and the initial members keep"
+          + " their votes when they restart with --joining")
+  void grows() throws Exception {
+    follow(Manual.block(OPERATIONS, "election run"));
+    follow(Manual.block(OPERATIONS, "until election status"));
+    String leader = leader();
+
+    String growth = Manual.block(MEMBERS, "members add e");
+    follow(growth);
+    String fiveVoters = here(growth.lines().toList().getLast()) + " | grep -q '5 of 5 voters'";
+    follow(fiveVoters);
+    assertEquals(leader, leader());
+
+    for (String member : List.of("a=10.0.0.1:7400", "b=10.0.0.2:7400", "c=10.0.0.3:7400")) {
+      stopOldest();
+      follow(
+          "election run --id %s --joining --member %s --state DIR"
+              .formatted(member.charAt(0), member));
+      follow(fiveVoters);
+    }
   }
 
   @Test
