@@ -51,7 +51,7 @@ class PagesTest {
               + " release$)");
 
   private static final Pattern UNRELEASED =
-      Pattern.compile("(released|Central) yet|mvn install|mavenLocal|<!-- until");
+      Pattern.compile("(released|Central) yet|mvn (\\S+ )?install|mavenLocal|<!-- until");
 
   private static final Pattern ELEMENT =
       Pattern.compile("<(dependency|argLine)>.*?</\\1>", Pattern.DOTALL);
