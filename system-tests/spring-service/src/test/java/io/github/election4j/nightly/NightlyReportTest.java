@@ -21,6 +21,12 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.bean.override.convention.TestBean;
 
+/**
+ * A {@link ManualElection} replaces the election. Its start time is an {@link Instant}, so convert
+ * your local time to UTC. {@code advance} starts the runs that become due, and {@code awaitJobs}
+ * waits until they have ended. {@link DirtiesContext} gives each test a new election and a new
+ * clock.
+ */
 @SpringBootTest
 @DirtiesContext(classMode = DirtiesContext.ClassMode.AFTER_EACH_TEST_METHOD)
 class NightlyReportTest {

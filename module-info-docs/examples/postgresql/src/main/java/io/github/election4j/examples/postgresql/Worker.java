@@ -13,7 +13,25 @@ import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.Objects;
 
-/** Runs a periodic job and an outbox poller on the leader. Start three or more copies. */
+/**
+ * Runs a periodic job and an outbox poller on the leader. Build the example in the root of the
+ * checkout, and create the tables in an empty database:
+ *
+ * <pre>{@code
+ * mvn -q -Pthorough -DskipTests -Dformat.skip -Dimage.skip -Dcache.skip \
+ *   -pl module-info-docs/examples/postgresql -am package
+ * cd module-info-docs/examples/postgresql
+ * psql -d app -f schema.sql
+ * }</pre>
+ *
+ * <p>Then run this in three terminals:
+ *
+ * <pre>{@code
+ * export JDBC_URL='jdbc:postgresql://127.0.0.1/app?user=app&password=secret'
+ * java -Delection.replicas=127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403 \
+ *   -cp 'target/classes:target/dependency/*' io.github.election4j.examples.postgresql.Worker
+ * }</pre>
+ */
 public final class Worker {
 
   /** The leader resigns when a job has been failing for this long. */
