@@ -5,7 +5,6 @@
 package io.github.election4j.docs;
 
 import io.github.election4j.Election;
-import java.util.concurrent.locks.Lock;
 
 /**
  * The program around the snippets of the pages: what they may use without saying where it comes
@@ -37,9 +36,6 @@ abstract class Surroundings {
   String id;
 
   String podName;
-
-  /** What kept two processes from acting at once before there was an election. */
-  Lock oldLock;
 
   abstract void cleanUp(long term);
 
