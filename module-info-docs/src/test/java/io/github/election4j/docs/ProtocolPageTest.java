@@ -9,17 +9,20 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.testkit.FreePorts;
-import io.github.election4j.testkit.RequestsOnly;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ControlReply;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.ControlRequest.StatusRequest;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.MemberRole;
 import io.github.election4j.wire.Message;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.WireCodec;
@@ -44,6 +47,7 @@ import java.util.OptionalLong;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -145,8 +149,7 @@ class ProtocolPageTest {
             .orElseThrow();
     Member member = Member.of("a", "127.0.0.1:" + port);
     try (Transport transport = socket.open(new TransportContext("orders", member, 3))) {
-      transport.serve(
-          (RequestsOnly) (request, origin) -> request.equals(new StatusRequest()) ? status : null);
+      transport.serve(new StatusHandler(status));
       try (Socket operator = new Socket(InetAddress.getLoopbackAddress(), port)) {
         operator.setSoTimeout(20_000);
         String question = MarkdownBlock.all("hex").getFirst().text();
@@ -260,5 +263,19 @@ class ProtocolPageTest {
 
   private static String codeOf(Enum<?> constant) throws ReflectiveOperationException {
     return constant.getDeclaringClass().getMethod("code").invoke(constant).toString();
+  }
+
+  private record StatusHandler(Reply status) implements RequestHandler {
+
+    @Override
+    public Reply handle(Request request, Origin origin) {
+      assertEquals(new StatusRequest(), request);
+      return status;
+    }
+
+    @Override
+    public CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
+      throw new AssertionError("an operator sends no envelope");
+    }
   }
 }

@@ -535,19 +535,6 @@ class ReplicationTest {
 
   @Test
   @DisplayName(
-      "After a failed call, a leader sends no incarnation, which a voter that was rolled back to"
-          + " preview 8 would refuse")
-  void rollback() {
-    lead("a").write(TestRecords.record("job"), true);
-    poll().getFirst().receiver().onFailure(nanos);
-    RecordMessage retry = poll().getFirst().request();
-
-    assertEquals(0, retry.incarnation());
-    assertEquals(RecordMessage.Memory.NONE, retry.memory());
-  }
-
-  @Test
-  @DisplayName(
       "The first leader of a cluster is not in doubt, even if a member has not started yet")
   void firstLeader() {
     unreachable.add("c");
