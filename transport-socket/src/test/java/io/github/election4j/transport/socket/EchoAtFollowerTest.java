@@ -76,7 +76,7 @@ class EchoAtFollowerTest {
 
   private void greet() throws IOException {
     Frame answer = leader.send(LEADER.toFrame(CorrelationId.ofHello(0, "b"))).read();
-    assertTrue(CorrelationId.agreesToRepeat(answer.correlation()));
+    assertTrue(CorrelationId.hasFeatures(answer.correlation()));
   }
 
   private RequestHandler.Answer offer(long correlation) throws Exception {
@@ -172,9 +172,9 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName(
-      "A follower's transport sends ordinary replies to a leader on preview release 2, and does"
-          + " not acknowledge that leader's BEAT frames")
-  void repeatsNothingForAnEarlierRelease() throws Exception {
+      "A follower's transport sends ordinary replies to a caller that expects no particular member,"
+          + " and does not acknowledge that caller's BEAT frames")
+  void repeatsNothingWithoutFeatures() throws Exception {
     assertEquals(Frames.SHARES, leader.send(LEADER.toFrame(Frames.SHARES)).read().correlation());
 
     repeat(1);
@@ -183,5 +183,16 @@ class EchoAtFollowerTest {
     leader.send(Frame.beat(7));
     assertThrows(IOException.class, leader::read);
     assertEquals(List.of(), heard);
+  }
+
+  @Test
+  @DisplayName("A member ignores bits 33 to 47 of a hello, and does not return them in its answer")
+  void reservedBits() throws Exception {
+    long hello = CorrelationId.ofHello(0, "b");
+
+    Frame answer = leader.send(LEADER.toFrame(hello | 0x7FFFL << 33)).read();
+
+    assertEquals(Frame.Kind.HELLO, answer.kind());
+    assertEquals(hello | 3L << 33, answer.correlation());
   }
 }

@@ -5,6 +5,7 @@
 package io.github.election4j.transport.socket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
@@ -12,6 +13,7 @@ import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.frame.CorrelationId;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.WireCodec;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,12 +22,16 @@ import java.nio.LongBuffer;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Design, section 4 rule 16, Repetition, against a follower that the test plays frame by frame. */
 @DisplayName("The handling of batched heartbeat acknowledgements by a leader's transport")
@@ -179,20 +185,24 @@ class EchoAtLeaderTest {
     assertEquals(List.of(), receiver.sentNanos);
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1L << 33, 1L << 34})
   @DisplayName(
-      "A leader's transport sends ordinary requests to a follower on preview release 2, and fails"
-          + " the call if a REPEATED frame arrives")
-  void repeatsNothingForAnEarlierRelease() throws Exception {
-    connect(hello -> hello);
-    RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);
+      "A member refuses a peer whose answer to the hello lacks bit 33 or 34, and does not take the"
+          + " peer for dead")
+  void refusesPeerWithoutFeatures(long features) throws Exception {
+    Future<Envelope> call =
+        leader.transport.exchange(peer, new Envelope("a", 1, new byte[0]), Node.TIMEOUT);
 
-    leader.transport.send(peer, Node.heartbeat(1), Node.TIMEOUT, receiver);
-    Frame request = follower.read();
-    follower.send(new Frame(Frame.Kind.REPEATED, request.correlation(), GRANTED));
+    connect(hello -> hello | features);
 
-    assertEquals(Frame.Kind.REQUEST, request.kind());
-    Await.until("the call has ended", () -> !receiver.news.isEmpty());
-    assertEquals(List.of("failed"), receiver.news);
+    assertEquals(Frame.Kind.REFUSED, follower.read().kind());
+    Throwable failure = assertThrows(ExecutionException.class, call::get).getCause();
+    assertTrue(
+        failure
+            .getMessage()
+            .endsWith("member 'b' runs a version that is no longer supported; upgrade it"),
+        failure::toString);
+    assertEquals(List.of(), List.copyOf(leader.suspicions));
   }
 }

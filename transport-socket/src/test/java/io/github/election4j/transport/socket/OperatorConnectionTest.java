@@ -13,25 +13,15 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
-import io.github.election4j.transport.socket.frame.Frame;
-import io.github.election4j.transport.socket.frame.Hello;
 import io.github.election4j.transport.socket.log.Failures;
 import io.github.election4j.wire.ControlReply.OrderReply;
-import io.github.election4j.wire.ControlReply.Outcome;
 import io.github.election4j.wire.ControlRequest.StatusRequest;
 import io.github.election4j.wire.Reply;
-import io.github.election4j.wire.WireCodec;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -133,50 +123,5 @@ class OperatorConnectionTest {
     assertThrows(
         SocketTimeoutException.class,
         () -> connection.ask(Node.GROUP, new StatusRequest(), Duration.ofMillis(50)));
-  }
-
-  @Test
-  @DisplayName(
-      "An OperatorConnection opens a new connection for each request if the member runs an older"
-          + " release without connection sharing")
-  void fallsBack() throws Exception {
-    Reply done = new OrderReply(Outcome.DONE, "done", Optional.empty());
-    try (ExecutorService threads = Executors.newCachedThreadPool();
-        ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-        OperatorConnection old =
-            OperatorConnection.to(Member.of("a", "127.0.0.1:" + server.getLocalPort()))) {
-      Future<List<Reply>> replies =
-          threads.submit(
-              () ->
-                  List.of(
-                      old.ask("g", new StatusRequest(), Node.TIMEOUT),
-                      old.ask("h", new StatusRequest(), Node.TIMEOUT)));
-      server.setSoTimeout((int) Node.TIMEOUT.toMillis());
-      try (Socket declined = server.accept()) {
-        answerHello(declined);
-        assertEquals(-1, declined.getInputStream().read());
-      }
-      for (String group : List.of("g", "h")) {
-        try (Socket socket = server.accept()) {
-          answerHello(socket);
-          byte[] body = new WireCodec(group).encode(done);
-          Frame reply = new Frame(Frame.Kind.REPLY, read(socket).correlation(), body);
-          socket.getOutputStream().write(reply.toBytes());
-        }
-      }
-      assertEquals(List.of(done, done), replies.get());
-    }
-  }
-
-  private static void answerHello(Socket socket) throws IOException {
-    Hello own = new Hello(Hello.read(read(socket)).group(), "a", 0);
-    socket.getOutputStream().write(own.toFrame(0).toBytes());
-  }
-
-  private static Frame read(Socket socket) throws IOException {
-    DataInputStream input = new DataInputStream(socket.getInputStream());
-    int length = input.readInt();
-    ByteBuffer whole = ByteBuffer.allocate(Integer.BYTES + length).putInt(length);
-    return Frame.read(whole.put(input.readNBytes(length)).flip(), length).orElseThrow();
   }
 }

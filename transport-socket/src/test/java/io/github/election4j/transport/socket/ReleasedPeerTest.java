@@ -4,16 +4,20 @@
  */
 package io.github.election4j.transport.socket;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.testkit.RequestsOnly;
+import io.github.election4j.transport.socket.frame.CorrelationId;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Frames;
+import io.github.election4j.transport.socket.frame.Hello;
 import io.github.election4j.transport.socket.io.Address;
 import io.github.election4j.transport.socket.wiring.Endpoint;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
@@ -33,17 +37,19 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Two members of preview 1 have talked so: a hello each, a heartbeat that was granted, and one that
+ * Two members of commit 1ba80b3e talk so: a hello each, a heartbeat that was granted, and one that
  * was refused. {@code system-tests/upgrade/run} has whole clusters of both versions.
  */
-@DisplayName("Wire compatibility with preview release 1")
+@DisplayName("Wire compatibility with the latest release")
 class ReleasedPeerTest {
 
   private static final List<String> CALLER =
       List.of(
-          "0000002200000000000000000045344a53000100066f72646572730001610000000000000005",
+          "00000022000000000171beeff945344a53000100066f72646572730001610000000000000005",
           "0000005701000000000000000145344a4d010300066f72646572730001610000000000000005000000000000"
               + "000b00000001000000000000000300000000000000010000000008f0d180000000000000000000000000"
               + "0000000100",
@@ -53,14 +59,10 @@ class ReleasedPeerTest {
 
   private static final List<String> CALLED =
       List.of(
-          "0000002200000000000000000045344a53000100066f72646572730001620000000000000007",
+          "00000022000000000771beeff945344a53000100066f72646572730001620000000000000007",
           "0000005102000000000000000145344a4d011300066f72646572730001620000000000000007000000000000"
               + "0016000000010000000000000003000000000000000100000000000000000000000000000000000001",
           "00000015030000000000000002697420697320636c6f736564");
-
-  /** The correlation id of this version's hello says that it expects member 'b'. */
-  private static final String ASKING =
-      CALLER.getFirst().replaceFirst("(.{10})0{16}", "$10000000171beeff9");
 
   private static final WireCodec CODEC = new WireCodec("orders");
 
@@ -85,9 +87,7 @@ class ReleasedPeerTest {
   }
 
   @Test
-  @DisplayName(
-      "A member replies to a caller on preview release 1 with exactly the bytes that this older"
-          + " release would send")
+  @DisplayName("A member replies with exactly the bytes of the latest release")
   void answersWithTheReleasedBytes() throws Exception {
     Member self = Member.of("b", FreePorts.nextAddress());
     try (Endpoint member = open(self, 7);
@@ -114,15 +114,38 @@ class ReleasedPeerTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "other  | b | group is 'other'; expected another, which the log of the member here names",
+        "orders | c | member 'b' is at this address"
+      })
+  @DisplayName("A member refuses a hello with exactly the texts that a caller recognizes")
+  void refusals(String group, String expectedId, String reason) throws Exception {
+    Member self = Member.of("b", FreePorts.nextAddress());
+    try (Endpoint member = open(self, 7);
+        Socket caller =
+            new Socket(InetAddress.getLoopbackAddress(), Address.parse(self.address()).port())) {
+      member.serve((RequestsOnly) (request, origin) -> fail("no request is sent"));
+
+      caller
+          .getOutputStream()
+          .write(new Hello(group, "a", 5).toFrame(CorrelationId.ofHello(0, expectedId)).toBytes());
+
+      String body = HexFormat.of().formatHex(reason.getBytes(UTF_8));
+      assertEquals("%08x030000000000000000%s".formatted(9 + reason.length(), body), read(caller));
+    }
+  }
+
   @Test
-  @DisplayName(
-      "A member calling a peer on preview release 1 sends the same bytes as that release, except"
-          + " for a connection-sharing flag")
+  @DisplayName("A member calls a peer with exactly the bytes of the latest release")
   void callsWithTheReleasedBytes() throws Exception {
-    try (ServerSocket older = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+    try (ServerSocket released = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         Endpoint member = open(Member.of("a", FreePorts.nextAddress()), 5)) {
-      Member peer = Member.of("b", "127.0.0.1:" + older.getLocalPort());
-      FutureTask<List<String>> answering = new FutureTask<>(() -> answer(older));
+      Member peer = Member.of("b", "127.0.0.1:" + released.getLocalPort());
+      FutureTask<List<String>> answering = new FutureTask<>(() -> answer(released));
       Thread.ofVirtual().start(answering);
       Request granted = (Request) CODEC.decode(frame(CALLER.get(1)).body());
       Request refused = (Request) CODEC.decode(frame(CALLER.get(2)).body());
@@ -132,13 +155,12 @@ class ReleasedPeerTest {
       IOException told =
           assertThrows(IOException.class, () -> member.call(peer, refused, Node.TIMEOUT));
       assertEquals(true, told.getMessage().endsWith("request refused: it is closed"));
-      assertEquals(
-          List.of(ASKING, CALLER.get(1), CALLER.get(2)), answering.get(30, TimeUnit.SECONDS));
+      assertEquals(CALLER, answering.get(30, TimeUnit.SECONDS));
     }
   }
 
-  private static List<String> answer(ServerSocket older) throws IOException {
-    try (Socket socket = older.accept()) {
+  private static List<String> answer(ServerSocket released) throws IOException {
+    try (Socket socket = released.accept()) {
       List<String> heard = new ArrayList<>();
       for (String answer : CALLED) {
         heard.add(read(socket));

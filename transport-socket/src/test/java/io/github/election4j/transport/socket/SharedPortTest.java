@@ -37,13 +37,9 @@ import io.github.election4j.transport.socket.wiring.TransportOptions;
 import io.github.election4j.wire.WireCodec;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,28 +159,6 @@ class SharedPortTest {
     Await.until(
         "the port and one connection are there",
         () -> Resources.sockets(opened.getLast().transport) == 2);
-  }
-
-  @Test
-  @DisplayName(
-      "Groups at one address open separate connections to a process that accepts only one group per"
-          + " connection")
-  void olderPeerGetsOneConnectionPerGroup() throws Exception {
-    try (ServerSocket older = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-      Member peer = Member.of("b", "127.0.0.1:" + older.getLocalPort());
-      for (String group : List.of("x", "y")) {
-        opened.add(Node.serve(Patient.transport(), group, first, 1));
-        opened.getLast().transport.peersChanged(List.of(peer));
-      }
-      Set<String> groups = new HashSet<>();
-      for (int connection = 0; connection < 2; connection++) {
-        Socket accepted = older.accept();
-        Hello hello = Hello.read(Frames.read(accepted.getInputStream(), Hello.MAX_BYTES));
-        accepted.getOutputStream().write(new Hello(hello.group(), "b", 1).toFrame(0).toBytes());
-        groups.add(hello.group());
-      }
-      assertEquals(Set.of("x", "y"), groups);
-    }
   }
 
   @Test

@@ -70,10 +70,14 @@ class StreamNumbersTest {
       Member peer = Member.of("b", "127.0.0.1:" + played.getLocalPort());
       first.transport.send(peer, Node.heartbeat(1), Node.TIMEOUT, new ReplyFuture());
       try (RawConnection called = new RawConnection(played.accept())) {
-        called.send(new Hello(Node.GROUP, "b", 1).toFrame(called.read().correlation()));
+        called.send(
+            new Hello(Node.GROUP, "b", 1)
+                .toFrame(CorrelationId.ofAnswerTo(called.read().correlation())));
         long firstCall = called.read().correlation();
         second.transport.send(peer, Node.heartbeat(1), Node.TIMEOUT, new ReplyFuture());
-        called.send(new Hello("second", "b", 1).toFrame(called.read().correlation()));
+        called.send(
+            new Hello("second", "b", 1)
+                .toFrame(CorrelationId.ofAnswerTo(called.read().correlation())));
         long secondCall = called.read().correlation();
 
         assertNotEquals(CorrelationId.stream(firstCall), CorrelationId.stream(secondCall));

@@ -17,9 +17,7 @@ import java.util.Optional;
 /** Reads frames as somebody does who has nothing else to do. */
 public final class Frames {
 
-  /**
-   * The correlation id of the first hello of a member that shares connections, and expects none.
-   */
+  /** The correlation id of a first hello that expects no particular member. */
   public static final long SHARES = 1;
 
   private Frames() {}
@@ -34,8 +32,8 @@ public final class Frames {
 
   /** Does what a member does to whom it lets in: takes the greeting, and greets. */
   public static void greetBack(Socket connected, String memberId) throws IOException {
-    read(connected.getInputStream(), Hello.MAX_BYTES);
-    Frame hello = new Hello("test", memberId, 1).toFrame(0);
+    long asked = read(connected.getInputStream(), Hello.MAX_BYTES).correlation();
+    Frame hello = new Hello("test", memberId, 1).toFrame(CorrelationId.ofAnswerTo(asked));
     connected.getOutputStream().write(hello.toBytes());
   }
 
