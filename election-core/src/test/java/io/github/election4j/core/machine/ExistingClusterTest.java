@@ -32,6 +32,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Design, section 5 rule 12. {@code EmptyStartRun} has the same cases with random faults. */
 @DisplayName("Bootstrapping when a cluster may already exist")
@@ -219,7 +221,7 @@ class ExistingClusterTest {
     answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
     assertEquals(Configuration.NONE, a.configuration());
 
-    answer(a, "y", Verdict.NOT_A_MEMBER, 0, Hints.NONE);
+    answer(a, "y", Verdict.NOT_A_VOTER, 0, Hints.NONE);
     assertEquals(Configurations.discovered(membersOf("a", "b", "c")), a.configuration());
 
     assertEquals(Configuration.NONE, lookUp(a, "x", "y", "z").configuration());
@@ -271,16 +273,17 @@ class ExistingClusterTest {
     assertEquals(Configuration.NONE, restarted.configuration());
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1})
   @DisplayName(
-      "An initial member does not assume that a cluster exists because a peer on preview releases 1"
-          + " to 3 has voted without a member list")
-  void earlierReleaseWithoutAList() {
+      "An initial member abandons its bootstrap if a peer does not list it, even if the peer knows"
+          + " no leader")
+  void notListedByPeer(long term) {
     MachineDriver a = lookUp(discovering(), "x");
 
-    answer(a, "x", Verdict.NOT_A_MEMBER, 1, Hints.NONE);
+    answer(a, "x", Verdict.NOT_A_MEMBER, term, Hints.NONE);
 
-    assertEquals(Configuration.NONE, a.configuration());
-    assertEquals(3, lookUp(a).configuration().members().size());
+    assertEquals(Configuration.NONE, lookUp(a).configuration());
+    assertTrue(warnings(a).getFirst().contains("does not list this member"), warnings(a)::toString);
   }
 }

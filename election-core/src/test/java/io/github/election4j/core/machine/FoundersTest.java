@@ -14,6 +14,7 @@ import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
@@ -160,14 +161,21 @@ class FoundersTest {
       "A refusal from a peer that is unavailable, or has no member list, does not count as"
           + " agreement on the initial member list")
   void unavailableIsNoAnswer() {
-    for (Verdict verdict : List.of(Verdict.UNAVAILABLE, Verdict.NOT_A_MEMBER)) {
-      MachineDriver a = founder("a", "b", "c").untilPreCandidate();
+    MachineDriver a = founder("a", "b", "c").untilPreCandidate();
+    a.refuse("c", a.lastCall("c", PreVoteRequest.class), Verdict.UNAVAILABLE, 0);
+    a.grantPreVote("b");
+    assertEquals(Role.PRE_CANDIDATE, a.role());
 
-      a.refuse("c", a.lastCall("c", PreVoteRequest.class), verdict, 0);
-      a.grantPreVote("b");
-
-      assertEquals(Role.PRE_CANDIDATE, a.role(), verdict::name);
-    }
+    a = founder("a", "b", "c").untilPreCandidate();
+    PreVoteRequest request = a.lastCall("c", PreVoteRequest.class);
+    Sender anonymous = new Sender("c", 1, ConfigurationMember.UNKNOWN_IDENTITY);
+    a.reply(
+        request,
+        new PeerReply.PreVoteReply(
+            new ReplyHeader(
+                anonymous, 0, request.header().round(), Verdict.NOT_A_VOTER, Hints.NONE)));
+    a.grantPreVote("b");
+    assertEquals(Role.PRE_CANDIDATE, a.role());
   }
 
   @Test
@@ -286,8 +294,8 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "An initial member ignores a third party's member list that is forwarded in a reply by a peer"
-          + " on preview releases 1 to 3")
+      "An initial member ignores another member list in a reply whose verdict is not"
+          + " FOUNDERS_DIFFER")
   void passedOn() {
     MachineDriver c = founder("c", "a", "b").untilPreCandidate();
 

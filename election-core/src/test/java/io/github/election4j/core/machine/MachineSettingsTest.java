@@ -32,15 +32,6 @@ class MachineSettingsTest {
 
   @Test
   @DisplayName(
-      "longestHeartbeatNanosFor() allows for leaders on preview releases 3 and 4, which send"
-          + " only five heartbeats per long lease")
-  void earlierVersion() {
-    assertEquals(50 * MILLISECOND, settings.longestHeartbeatNanosFor(600 * MILLISECOND));
-    assertEquals(130 * MILLISECOND, settings.longestHeartbeatNanosFor(650 * MILLISECOND));
-  }
-
-  @Test
-  @DisplayName(
       "With a maximum lease duration of 2 s, the election timeout is at most 4 s, the hand-over"
           + " timeout at most 5 s, and a failover at most 10 s")
   void atTheCeiling() {

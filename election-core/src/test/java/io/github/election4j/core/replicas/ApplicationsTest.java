@@ -29,7 +29,7 @@ class ApplicationsTest extends PlayedReplicas {
 
   private static final long OTHER = -8;
 
-  private void leads(char letter, long origin, Supplier<Optional<ReportDetails>> details) {
+  private void leads(char letter, long origin, Supplier<ReportDetails> details) {
     reports(letter, Report.State.IN_CLUSTER, origin, Optional.of(member(letter)), details);
   }
 
@@ -77,19 +77,6 @@ class ApplicationsTest extends PlayedReplicas {
     leads('z', ORIGIN, () -> details(-HOUR, true));
     search(1);
     assertEquals(joins, joins('z'));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"60, true", "1, false"})
-  @DisplayName(
-      "If a peer runs an older version that does not report its uptime, a replica derives the"
-          + " uptime from the peer's incarnation number")
-  void joinsReleasedCluster(long uptime, boolean joins) {
-    listed = "b";
-    incarnation = wallMillis() - uptime * 1_000;
-    leads('b', ORIGIN, Optional::empty);
-    search(1);
-    assertEquals(joins, joins('b'));
   }
 
   @Test

@@ -36,9 +36,7 @@ class OutagesTest extends PlayedReplicas {
         state,
         ORIGIN,
         Optional.of(member('a')),
-        () ->
-            Optional.of(
-                new ReportDetails(HOUR, HOUR, wallMillis(), false, false, zone, Optional.empty())));
+        () -> new ReportDetails(HOUR, HOUR, wallMillis(), false, zone, Optional.empty()));
   }
 
   private List<Caution.Kind> kinds() {
@@ -224,35 +222,17 @@ class OutagesTest extends PlayedReplicas {
   @Test
   @DisplayName(
       "A replica does not join a cluster until the replica list includes a cluster member, even if"
-          + " invited by a leader on preview release 5")
+          + " a leader sends an unknown notice")
   void waitsForList() {
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
     PreVoteRequest plain =
         (PreVoteRequest)
             new Inquiry(member('b'), -'b', true, true, Inquiry.Notice.NONE).encode(sender('b'));
-    Inquiry invitation =
+    Inquiry unknown =
         Inquiry.decode(new PreVoteRequest(plain.header(), 2, plain.configuration())).orElseThrow();
-    calls('b', true, invitation.notice(), without(Configuration.NONE));
+    calls('b', true, unknown.notice(), without(Configuration.NONE));
     search(5);
     assertEquals(List.of(), sentTo('b'));
-    assertFalse(policy.accepts(cluster("Ab"), "b", without(Configuration.NONE)));
-  }
-
-  @Test
-  @DisplayName(
-      "A replica does not join a cluster through a member on preview release 5 that joined"
-          + " without checking its own replica list")
-  void ignoresUnconfirmedMember() {
-    listed = "ab";
-    reports(
-        'b',
-        Report.State.IN_CLUSTER,
-        ORIGIN,
-        Optional.of(member('b')),
-        () ->
-            Optional.of(
-                new ReportDetails(HOUR, HOUR, wallMillis(), true, true, 0, Optional.empty())));
-    search(5);
     assertFalse(policy.accepts(cluster("Ab"), "b", without(Configuration.NONE)));
   }
 
@@ -265,8 +245,7 @@ class OutagesTest extends PlayedReplicas {
     listed = "abcd";
     search(3);
     reports('b', Report.State.EMPTY, Optional.empty());
-    policy.onReply(
-        member('b'), reports.get('b').get().encode(new Sender("b.", 1, 2), 0), wallMillis(), now);
+    policy.onReply(member('b'), reports.get('b').get().encode(new Sender("b.", 1, 2), 0), now);
     policy.onInquiryFailed(member('c'), "unknown host c");
     review(without(Configuration.NONE));
 

@@ -56,9 +56,6 @@ abstract class PlayedReplicas {
   /** Why the calls to an address without a report fail. */
   String callFailure = "connection refused";
 
-  /** That of each played replica, which is its wall clock at its start. */
-  long incarnation = 1;
-
   boolean stalled;
   boolean left;
   List<Caution> cautions = List.of();
@@ -112,7 +109,7 @@ abstract class PlayedReplicas {
       Report.State state,
       long origin,
       Optional<Member> leader,
-      Supplier<Optional<ReportDetails>> details) {
+      Supplier<ReportDetails> details) {
     reports.put(
         letter,
         () ->
@@ -120,16 +117,9 @@ abstract class PlayedReplicas {
                 -letter, state, true, origin == ORIGIN ? 5 : 9, origin, leader, details.get()));
   }
 
-  Optional<ReportDetails> details(long startedNanos, boolean listsBoth) {
-    return Optional.of(
-        new ReportDetails(
-            now - startedNanos,
-            now - startedNanos,
-            wallMillis(),
-            listsBoth,
-            false,
-            0,
-            Optional.empty()));
+  ReportDetails details(long startedNanos, boolean listsBoth) {
+    return new ReportDetails(
+        now - startedNanos, now - startedNanos, wallMillis(), listsBoth, 0, Optional.empty());
   }
 
   void calls(char letter, boolean wantsMembership, Inquiry.Notice notice, NodeStatus status) {
@@ -242,8 +232,7 @@ abstract class PlayedReplicas {
                 report ->
                     policy.onReply(
                         ask.peer(),
-                        report.get().encode(new Sender(ask.peer().id(), incarnation, -letter), 0),
-                        wallMillis(),
+                        report.get().encode(new Sender(ask.peer().id(), 1, -letter), 0),
                         now + 1),
                 () -> policy.onInquiryFailed(ask.peer(), callFailure));
       }

@@ -77,9 +77,7 @@ class PodsTest extends PlayedReplicas {
         leader.isPresent() ? Report.State.IN_CLUSTER : Report.State.EMPTY,
         leader.isPresent() ? ORIGIN : Configuration.UNKNOWN_ORIGIN,
         leader,
-        () ->
-            Optional.of(
-                new ReportDetails(HOUR, HOUR, wallMillis(), true, false, 0, Optional.of(uid))));
+        () -> new ReportDetails(HOUR, HOUR, wallMillis(), true, 0, Optional.of(uid)));
   }
 
   private boolean asksToJoin(char leader) {
@@ -177,10 +175,7 @@ class PodsTest extends PlayedReplicas {
         Report.State.EMPTY,
         Configuration.UNKNOWN_ORIGIN,
         Optional.empty(),
-        () ->
-            Optional.of(
-                new ReportDetails(
-                    HOUR, HOUR, wallMillis(), listsBoth, false, 0, Optional.of("b1"))));
+        () -> new ReportDetails(HOUR, HOUR, wallMillis(), listsBoth, 0, Optional.of("b1")));
     pass(
         3,
         time -> {
@@ -246,9 +241,7 @@ class PodsTest extends PlayedReplicas {
         Report.State.STARTING,
         Configuration.UNKNOWN_ORIGIN,
         Optional.empty(),
-        () ->
-            Optional.of(
-                new ReportDetails(HOUR, HOUR, wallMillis(), false, false, 0, Optional.of("b1"))));
+        () -> new ReportDetails(HOUR, HOUR, wallMillis(), false, 0, Optional.of("b1")));
     search(5);
     assertTrue(progress.contains("for b to find its own pod"), progress);
   }
@@ -417,9 +410,7 @@ class PodsTest extends PlayedReplicas {
         Report.State.EMPTY,
         Configuration.UNKNOWN_ORIGIN,
         Optional.empty(),
-        () ->
-            Optional.of(
-                new ReportDetails(HOUR, HOUR, wallMillis(), false, false, 0, Optional.of("d1"))));
+        () -> new ReportDetails(HOUR, HOUR, wallMillis(), false, 0, Optional.of("d1")));
     pass(
         3,
         time -> {

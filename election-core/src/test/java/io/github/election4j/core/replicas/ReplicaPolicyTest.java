@@ -104,21 +104,6 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName(
-      "If a peer does not report its uptime, the replica that proposes the bootstrap measures the"
-          + " peer's waiting time locally")
-  void timesReleasedFounder() {
-    listed = "ab";
-    search(30);
-    reports(
-        'b', Report.State.EMPTY, Configuration.UNKNOWN_ORIGIN, Optional.empty(), Optional::empty);
-    search(10);
-    assertEquals("", wanted());
-    search(3);
-    assertEquals("aB", wanted());
-  }
-
-  @Test
-  @DisplayName(
       "A replica neither proposes nor accepts a bootstrap with fewer initial members than the"
           + " minimumFounders setting")
   void needsFounders() {
@@ -179,15 +164,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
                     Configuration.UNKNOWN_ORIGIN,
                     Optional.empty(),
                     () ->
-                        Optional.of(
-                            new ReportDetails(
-                                0,
-                                0,
-                                wallMillis() + hours * hourMillis,
-                                false,
-                                false,
-                                0,
-                                Optional.empty()))));
+                        new ReportDetails(
+                            0, 0, wallMillis() + hours * hourMillis, false, 0, Optional.empty())));
     search(1);
     long offsetMillis = policy.firstTermMillis(cluster(founders), wallMillis(), now) - wallMillis();
     assertTrue(Math.abs(offsetMillis - median * hourMillis) <= 1, offsetMillis + " ms");

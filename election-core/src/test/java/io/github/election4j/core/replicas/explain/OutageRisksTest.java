@@ -59,18 +59,10 @@ class OutageRisksTest {
     AddressBook book = new AddressBook(settings);
     for (int index = 0; index < 3; index++) {
       ReportDetails details =
-          new ReportDetails(0, 0, 0, true, false, zones.charAt(index), Optional.empty());
+          new ReportDetails(0, 0, 0, true, zones.charAt(index), Optional.empty());
       book.onReport(
           book.of(voters.get(index)).member(),
-          new Report(
-              -1 - index,
-              Report.State.IN_CLUSTER,
-              true,
-              1,
-              -1,
-              Optional.empty(),
-              Optional.of(details)),
-          0,
+          new Report(-1 - index, Report.State.IN_CLUSTER, true, 1, -1, Optional.empty(), details),
           0);
     }
     OutageRisks risks = new OutageRisks(settings, book, ListRules.of(settings, book));
