@@ -92,8 +92,7 @@ class NamedCountersTest {
   }
 
   @Test
-  @DisplayName(
-      "NamedCounters.byName() returns each counter under the name that earlier releases use")
+  @DisplayName("NamedCounters.byName() returns each counter under its documented name")
   void byName() {
     assertEquals(BY_NAME, text(named(each(Map.of("over-limit-x", 25L))).byName()));
   }
@@ -160,7 +159,7 @@ class NamedCountersTest {
 
   @Test
   @DisplayName(
-      "A MemberReport is encoded with the keys that earlier releases use, and is decoded to the"
+      "A MemberReport is encoded with the keys of the wire format, and is decoded to the"
           + " original values")
   void report() {
     Map<String, Long> sent =

@@ -41,7 +41,8 @@ public final class ScheduleText {
   }
 
   /**
-   * Preview 8 cuts a long text off at {@link #MAX_LENGTH}, so such a text may have lost the option.
+   * A saved record can hold a text that was cut off at {@link #MAX_LENGTH}, and has lost the
+   * option.
    */
   static boolean mayRepeat(String text) {
     return text.contains(AT_LEAST_ONCE) || text.length() == MAX_LENGTH;
@@ -55,7 +56,7 @@ public final class ScheduleText {
   static boolean haveSameTicks(String recorded, String own) {
     String ticks = OPTION.split(recorded, 2)[0];
     String ownTicks = OPTION.split(own, 2)[0];
-    // Preview 8 may have cut the recorded text off within an option, which OPTION then misses.
+    // The text of a saved record may be cut off within an option, which OPTION then misses.
     boolean incomplete = ownTicks.endsWith(OMISSION) || recorded.length() == MAX_LENGTH;
     return ticks.equals(ownTicks)
         || (incomplete && recorded.startsWith(without(OMISSION, ownTicks)))

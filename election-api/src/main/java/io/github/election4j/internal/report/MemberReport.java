@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The counters, timeouts, eligibility and cautions (warnings about risks) that a member reports to
- * an operator. {@code PeersReply} is released API and cannot be extended, so these values are sent
- * in its map of named numbers. {@link #encode} and {@link #decode} convert to and from that map, so
- * no other code depends on the keys for timeouts, eligibility and cautions. Immutable.
+ * an operator. The wire format of {@code PeersReply} has no fields for these values, so they are
+ * sent in its map of named numbers. {@link #encode} and {@link #decode} convert to and from that
+ * map, so no other code depends on the keys for timeouts, eligibility and cautions. Immutable.
  */
 public final class MemberReport {
 

@@ -8,10 +8,9 @@ import io.github.election4j.wire.ControlReply.StatusReply;
 
 /**
  * What a health probe or {@code status --all} must know, regardless of the {@code allow-admin}
- * setting. A {@link StatusReply} is the only reply that every caller is allowed to request, but
- * that type is released API and has no spare field. The flags are therefore encoded as bits in the
- * sender's {@code incarnation} field. A member that runs an older version never sets the flags that
- * it does not know.
+ * setting. A {@link StatusReply} is the only reply that every caller is allowed to request, but its
+ * wire format has no spare field. The flags are therefore encoded as bits in the sender's {@code
+ * incarnation} field. A reader ignores unknown flags.
  */
 public enum StatusFlag {
   /**
@@ -29,7 +28,7 @@ public enum StatusFlag {
   NEEDS_ALL_VOTERS(16),
   /** A task or job of the member is failing or stuck. */
   WORK_FAILING(32),
-  /** The member may lead. A member of an older version sets neither this flag nor the next. */
+  /** The member may lead. */
   ELIGIBLE(64),
   /** The member may not lead at present. */
   INELIGIBLE(128);

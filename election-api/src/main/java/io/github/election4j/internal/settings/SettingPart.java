@@ -11,9 +11,9 @@ import java.util.stream.Stream;
  * The parts of a setting that a configuration error can refer to, such as the address of one
  * member. Each constant stores the key of the whole setting. The <em>subject</em> of an error is
  * the string in {@code Fault.setting()}. The subject identifies either a {@code SettingPart} or a
- * setting in {@link Settings}. {@code Fault} is released API and cannot be changed to hold an enum
- * constant, so validation code gets the subject from {@link #subject()}, and {@link #named} maps
- * the subject back to the constant.
+ * setting in {@link Settings}. {@code Fault.setting()} is public API and returns a string, so
+ * validation code gets the subject from {@link #subject()}, and {@link #named} maps the subject
+ * back to the constant.
  */
 public enum SettingPart {
   MEMBER_ID("member", "member id", "%1$s in %2$s"),

@@ -114,10 +114,8 @@ class ReplicaListTest {
   }
 
   @Test
-  @DisplayName(
-      "A fixed replica list derives member ids from the addresses as written, for"
-          + " compatibility with preview releases 4 to 6")
-  void releasedIds() {
+  @DisplayName("A fixed replica list derives member ids from the addresses as written")
+  void idsAsWritten() {
     assertEquals(
         List.of("1-:17501-5cf2d03d", "app3.:1"),
         ReplicaList.parse("App3.:1 [::1]:17501").members().stream().map(Member::id).toList());

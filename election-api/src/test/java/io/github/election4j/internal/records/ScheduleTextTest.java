@@ -29,7 +29,7 @@ class ScheduleTextTest {
   }
 
   @Test
-  @DisplayName("Descriptions have the phrases that previews 7 and 8 write and read")
+  @DisplayName("Descriptions have the phrases of saved records")
   void golden() {
     assertEquals(
         List.of(
@@ -79,7 +79,7 @@ class ScheduleTextTest {
   }
 
   @Test
-  @DisplayName("A description that preview 8 has cut off still repeats, and has the same ticks")
+  @DisplayName("A saved description that is cut off still repeats, and has the same ticks")
   void cutOff() {
     for (int length = 60; length < 120; length++) {
       Schedule schedule = by("x".repeat(length)).atLeastOnceWithin(HOUR);

@@ -282,8 +282,7 @@ class TimetableTest extends PlayedTimetable {
     leadInDoubt();
     passTo(1_600);
     assertEquals(List.of("other"), listedByMemberWithoutJobs());
-    // The record of the job "other" must be updated, because a leader that runs preview 7 reads
-    // only each job's own record.
+    // The record of the job "other" is updated too, although this leader lacks that job.
     assertEquals(Instant.ofEpochMilli(1_500), store.find("other").orElseThrow().plan().covered());
 
     add("other", every(1_000), 5);

@@ -66,9 +66,8 @@ final class StateDirectory implements Closeable {
   private static final String PROBE = "owner";
 
   /**
-   * The file of {@link SavedRecords}. Its name begins with {@link #PROBE}, so that preview 7 counts
-   * it as one of its own files. That release would otherwise refuse a directory that a Kubernetes
-   * volume has made writable by the group, instead of tightening the permissions.
+   * The file of {@link SavedRecords}. Existing state directories have this name, so it must not
+   * change.
    */
   static final String JOBS = PROBE + "-jobs";
 

@@ -40,8 +40,8 @@ import java.util.zip.CRC32C;
  *   <li>When a slot is full, the next snapshot goes to the other slot. Each change begins a new
  *       {@link #PAGE}. The first record of an election is written twice, so that damage to one copy
  *       cannot hide it.
- *   <li>A file that has served only one election keeps the single-election format, so that a
- *       downgrade stays possible.
+ *   <li>A file that has served only one election keeps format version 1, which holds a single
+ *       election.
  *   <li>A preallocated snapshot carries a mark: see {@link Save}. If the file must grow, it grows
  *       first, with its own fsync. So no crash leaves a marked snapshot in a slot that is too
  *       short.
@@ -477,7 +477,7 @@ public final class VoteSlots implements Closeable {
    * <p>Big-endian: the magic {@code E4JS}; a CRC32C of all that follows; the format version (one
    * byte); the length of the rest (four bytes); the sequence number (eight bytes); and for each
    * election the group, the member id and the record, each after its length (four bytes). A length
-   * of 0 means no record. Version 1 has one election, and all releases read it; version 2 has more.
+   * of 0 means no record. Version 1 has one election, and version 2 has more.
    *
    * @param preallocated whether this snapshot was written with filler up to {@link #slotLength}. It
    *     is encoded as {@link #PREALLOCATED} in place of the first byte of the first election's
@@ -505,7 +505,7 @@ public final class VoteSlots implements Closeable {
 
     /**
      * The length that this snapshot and its changes may occupy. It is 0 for one election, because
-     * releases that read only version 1 would miss changes.
+     * format version 1 has no changes after its snapshot.
      */
     private int slotLength() {
       return records.size() > 1 ? Math.max(BLOCK, 2 * pageAfter(size())) : 0;

@@ -204,7 +204,7 @@ final class SharedFileDamageTest {
 
   @Test
   @DisplayName(
-      "The first save adds a fill pattern to a shared vote file from preview release 2, so that a"
+      "The first save adds a fill pattern to a shared vote file without marked slots, so that a"
           + " zeroed update is detected afterwards")
   void upgrade() throws Exception {
     Disk disk = fileWithoutFiller();

@@ -117,8 +117,8 @@ final class VoteSlotsTest {
     return file;
   }
 
-  /** The second slot of a file that preview 1 wrote. */
-  private static final String FIRST_RELEASE =
+  /** The second slot of a file in format version 1. */
+  private static final String VERSION_1_SAMPLE =
       "45344a53d0a002de01000000730000000000000001000000066f7264657273000000016100000058"
           + "45344a560100000000000000070100016200000000000000070000000000000001000000000000000000"
           + "010001610003683a310000000101000000000000002a0000000000000096000000000000000100000000"
@@ -126,8 +126,7 @@ final class VoteSlotsTest {
 
   @Test
   @DisplayName(
-      "A vote file with a single group is byte-for-byte identical to the file that preview release"
-          + " 1 wrote")
+      "A vote file with a single group is byte-for-byte identical to a sample of format version 1")
   void oneElection() throws Exception {
     CachedFile file = newFile("orders");
     ConfigurationMember member = new ConfigurationMember("a", "h:1", 1, true, 42);
@@ -141,15 +140,13 @@ final class VoteSlotsTest {
     new VoteSlots(PATH, file).save(Map.of("orders", record));
     byte[] slot =
         Arrays.copyOfRange(
-            file.read(), VoteSlots.BLOCK, VoteSlots.BLOCK + FIRST_RELEASE.length() / 2);
-    assertEquals(FIRST_RELEASE, HexFormat.of().formatHex(slot));
+            file.read(), VoteSlots.BLOCK, VoteSlots.BLOCK + VERSION_1_SAMPLE.length() / 2);
+    assertEquals(VERSION_1_SAMPLE, HexFormat.of().formatHex(slot));
     assertEquals(Optional.of(record), new VoteSlots(PATH, file).record("orders"));
   }
 
   @Test
-  @DisplayName(
-      "A vote file with several groups has format version 2, so that older releases recognize the"
-          + " file as too new")
+  @DisplayName("A vote file with several groups has format version 2")
   void olderReleases() throws Exception {
     CachedFile file = newFile("g0");
     VoteSlots slots = new VoteSlots(PATH, file);

@@ -21,7 +21,7 @@
  *
  * <p>Like the simulation of messages, this simulation follows the manual's procedure for a lost
  * disk, mixes fixed timeouts with different maximum timeouts, and sometimes mixes the default
- * timeouts with those of previews 1 and 2.
+ * timeouts with the fixed timeouts of {@code LOCAL}.
  *
  * <h2>Requirements</h2>
  *

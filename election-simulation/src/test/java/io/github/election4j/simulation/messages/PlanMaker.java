@@ -33,8 +33,8 @@ final class PlanMaker {
 
   private static final int[] PRIORITIES = {1, 1, 1, 2, 5};
 
-  /** One in so many runs mixes the default times with those of previews 1 and 2. */
-  private static final int UPGRADE_RUNS = 13;
+  /** One in so many runs mixes the default times with the fixed times of {@code LOCAL}. */
+  private static final int MIXED_TIMING_RUNS = 13;
 
   private static final int FIXED_RUNS = 4;
 
@@ -79,8 +79,8 @@ final class PlanMaker {
     SettingsPlan settings =
         new SettingsMaker(voters, changesMembers || commands)
             .make(size, kinds.contains(FaultKind.OTHER_SETTINGS), random.split());
-    if (Math.floorMod(id.seed(), UPGRADE_RUNS) == UPGRADE_RUNS - 1) {
-      settings = SettingsPlan.upgrade(size, id.seed());
+    if (Math.floorMod(id.seed(), MIXED_TIMING_RUNS) == MIXED_TIMING_RUNS - 1) {
+      settings = SettingsPlan.mixedTiming(size, id.seed());
     }
     settings = withCeilings(settings, kinds.contains(FaultKind.OTHER_SETTINGS), random.split());
     // Chosen by the number of the run, so that all other draws stay as they are.

@@ -27,7 +27,7 @@ public record SettingsPlan(List<MachineSettings> atFirst, List<MachineSettings> 
    * other times after a change. Unless its times stretch, a node with {@code LOCAL} refuses the
    * default promise (design, section 7 rule 6, Refusals).
    */
-  static SettingsPlan upgrade(int nodes, long mix) {
+  static SettingsPlan mixedTiming(int nodes, long mix) {
     return new SettingsPlan(mixed(nodes, mix), mixed(nodes, ~mix));
   }
 

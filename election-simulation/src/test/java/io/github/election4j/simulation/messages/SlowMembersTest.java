@@ -369,20 +369,20 @@ class SlowMembersTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @DisplayName(
-      "An upgraded member can lead members that run preview release 1 or 2, although their fixed"
-          + " timeouts rule out a longer lease")
+      "A member with the default timing can lead members with the timing LOCAL, although their"
+          + " fixed timeouts rule out a longer lease")
   void leadsMembersWithFixedTimes(long seed) {
     MachineSettings fixed = MachineSettings.of(ElectionSettings.DEFAULTS);
     List<MachineSettings> mixed = List.of(fixed, fixed, SETTINGS);
     DefaultCluster cluster = new DefaultCluster(new SettingsPlan(mixed, mixed), seed);
     SimulatedNode first = cluster.start();
-    SimulatedNode upgraded = cluster.nodes().getLast();
+    SimulatedNode stretching = cluster.nodes().getLast();
 
-    if (!first.equals(upgraded)) {
-      cluster.transfer(first, upgraded);
+    if (!first.equals(stretching)) {
+      cluster.transfer(first, stretching);
     }
 
-    assertEquals(upgraded, cluster.steadyLeader());
+    assertEquals(stretching, cluster.steadyLeader());
   }
 
   @ParameterizedTest

@@ -30,7 +30,7 @@
  * </ul>
  *
  * <p>Members with fixed timeouts are mixed with members that have different maximum timeouts. Some
- * runs mix the default timeouts with those of previews 1 and 2.
+ * runs mix the default timeouts with the fixed timeouts of {@code LOCAL}.
  *
  * <p>{@code CommandsRun} uses the same cluster, but asks for members and hand-overs through the
  * blocking methods of {@code Election}, with one group and with sibling groups.

@@ -5,9 +5,10 @@
 package io.github.election4j.core.driver.context;
 
 /**
- * Counters that are not part of {@code ElectionCounters}, because new components cannot be added to
- * its released records. Each counter is incremented by {@link GroupListener#count}, and appears
- * under its key in {@code Election.namedCounters()}, in {@code election status --json} and in JMX.
+ * Counters that are not part of {@code ElectionCounters}, because a new component would break the
+ * callers of its public records. Each counter is incremented by {@link GroupListener#count}, and
+ * appears under its key in {@code Election.namedCounters()}, in {@code election status --json} and
+ * in JMX.
  */
 public enum Counter {
   /** How often the member's promise and timeouts ({@link TimesInForce}) were lengthened. */
