@@ -6,6 +6,7 @@ package io.github.election4j.spring;
 
 import io.github.election4j.Election;
 import java.util.function.Supplier;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -26,8 +27,8 @@ class Boot4Health {
 
   @Bean
   @Conditional(HealthSwitch.class)
-  HealthIndicator electionVoteHealthIndicator(Election election) {
-    return indicator(HealthResult.readiness(election));
+  HealthIndicator electionVoteHealthIndicator(Election election, BeanFactory beans) {
+    return indicator(HealthResult.readiness(election, DisabledMember.is(election, beans)));
   }
 
   private static HealthIndicator indicator(Supplier<HealthResult> checks) {

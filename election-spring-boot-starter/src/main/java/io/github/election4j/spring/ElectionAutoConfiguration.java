@@ -9,6 +9,7 @@ import io.github.election4j.internal.adapter.HostedMember;
 import io.github.election4j.spi.TransportProvider;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Optional;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -51,10 +52,12 @@ public final class ElectionAutoConfiguration {
   private final ElectionEnvironment settings;
 
   /**
-   * Present if the transport is not the socket transport. Kept here, because a post-processor may
-   * wrap the bean.
+   * Present if the transport {@linkplain TransportProvider#isHosted is hosted}. Kept here, because
+   * a post-processor may wrap the bean.
    */
   private volatile Optional<HostedMember> hosted = Optional.empty();
+
+  private volatile Optional<Election> disabled = Optional.empty();
 
   ElectionAutoConfiguration(ConfigurableEnvironment environment) {
     settings = new ElectionEnvironment(environment);
@@ -65,7 +68,8 @@ public final class ElectionAutoConfiguration {
   @Bean(destroyMethod = "close")
   Election election(ObjectProvider<TransportProvider> transports) {
     if (!settings.isEnabled()) {
-      return DisabledMember.create();
+      disabled = Optional.of(DisabledMember.create());
+      return disabled.get();
     }
     if (settings.isStandalone()) {
       return StandaloneMember.start(settings.taskGrace(), settings.usesPlatformThreads());
@@ -77,6 +81,10 @@ public final class ElectionAutoConfiguration {
       hosted = Optional.of(member);
     }
     return election;
+  }
+
+  Optional<Election> disabledMember() {
+    return disabled;
   }
 
   /**
@@ -103,8 +111,9 @@ public final class ElectionAutoConfiguration {
   static class Meters {
 
     @Bean
-    MeterBinder electionMetrics(Election election) {
-      return new ElectionMeters(election);
+    MeterBinder electionMetrics(Election election, BeanFactory beans) {
+      // A process with election.enabled=false is never ready, so its meters would fire alerts.
+      return DisabledMember.is(election, beans) ? registry -> {} : new ElectionMeters(election);
     }
   }
 }

@@ -30,10 +30,6 @@ final class ElectionMeters implements MeterBinder {
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    // A process with election.enabled=false is never ready, so its meters would fire alerts.
-    if (DisabledMember.is(election)) {
-      return;
-    }
     bindLeadership(registry);
     bindTasks(registry);
     bindRisks(registry);

@@ -43,12 +43,12 @@ record HealthResult(boolean isUp, Map<String, Object> details) {
    * Down until the member has joined, so that a rollout waits for it. It then stays up without a
    * leader, or each failover would take all pods out of service.
    */
-  static Supplier<HealthResult> readiness(Election election) {
+  static Supplier<HealthResult> readiness(Election election, boolean isDisabled) {
     AtomicBoolean hasJoined = new AtomicBoolean();
     return () -> {
       ElectionHealth health = election.health();
       ElectionStatus status = election.status();
-      if (DisabledMember.is(election)) {
+      if (isDisabled) {
         return of(true, health, status);
       }
       // Only a replica has this gauge. It needs no vote, because the leader picks the voters.

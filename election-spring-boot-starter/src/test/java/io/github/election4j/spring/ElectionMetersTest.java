@@ -13,6 +13,7 @@ import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import io.github.election4j.transport.inmemory.ManualElection;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
 
 @DisplayName("A member's Micrometer meters")
 class ElectionMetersTest {
@@ -102,9 +104,13 @@ class ElectionMetersTest {
   @Test
   @DisplayName("With election.enabled=false, the starter does not register any meters")
   void disabled() {
-    try (ManualElection election = new ManualElection("disabled")) {
-      assertEquals(List.of(), bind(election).getMeters());
+    MeterRegistry registry = new SimpleMeterRegistry();
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Object.class).run("--election.enabled=false")) {
+      application.getBean("electionMetrics", MeterBinder.class).bindTo(registry);
     }
+
+    assertEquals(List.of(), registry.getMeters());
   }
 
   private static MeterRegistry bind(Election election) {

@@ -60,7 +60,7 @@ class HealthResultTest {
       "A persistent member's readiness check is DOWN until the member first becomes ready, and"
           + " whenever the member cannot vote")
   void readiness() {
-    Supplier<HealthResult> readiness = HealthResult.readiness(scripted());
+    Supplier<HealthResult> readiness = HealthResult.readiness(scripted(), false);
     List<Boolean> answers = new ArrayList<>();
     for (String name : "JOINING NO_LEADER WELL NO_LEADER JOINING WELL".split(" ")) {
       condition = Condition.valueOf(name);
