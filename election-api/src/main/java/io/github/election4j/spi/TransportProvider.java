@@ -44,6 +44,17 @@ public interface TransportProvider {
   }
 
   /**
+   * Returns whether this transport may depend on a server or connection that the application starts
+   * and stops. The Spring starter then treats the member as unreachable until the application's
+   * servers have started. A wrapper around a provider should return the wrapped provider's value.
+   *
+   * @return true by default; false if the transport opens and closes its own port, as sockets do
+   */
+  default boolean isHosted() {
+    return true;
+  }
+
+  /**
    * Checks the form of an address. The builder calls this method before anything is opened, so that
    * the builder can report all errors together. This method must not block. The default
    * implementation accepts every address.

@@ -10,10 +10,7 @@ package io.github.election4j.internal.adapter;
  */
 public interface HostedMember {
 
-  /**
-   * Whether the transport may depend on a server or connection of the application, which is assumed
-   * of every transport but sockets.
-   */
+  /** Returns {@code TransportProvider.isHosted()} of this member's transport. */
   boolean isHosted();
 
   /**

@@ -18,6 +18,7 @@ import io.github.election4j.Member;
 import io.github.election4j.Schedule;
 import io.github.election4j.core.log.LoggedLines;
 import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.internal.adapter.HostedMember;
 import io.github.election4j.internal.report.MemberReport;
 import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.spi.Transport;
@@ -109,6 +110,33 @@ class CustomTransportTest {
     try (Transport other =
         direct.open(new TransportContext("default", Member.of("b", "there"), 1))) {
       return other.call(SELF, request, Await.TIMEOUT);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"socket, true", "renamed, false"})
+  @DisplayName("A member is hosted if its transport says so, whatever the transport's name")
+  void hosted(String name, boolean isHosted) {
+    TransportProvider wrapping =
+        new TransportProvider() {
+          @Override
+          public String name() {
+            return name;
+          }
+
+          @Override
+          public boolean isHosted() {
+            return isHosted;
+          }
+
+          @Override
+          public Transport open(TransportContext context) throws IOException {
+            return direct.open(context);
+          }
+        };
+
+    try (Election election = start(wrapping)) {
+      assertEquals(isHosted, ((HostedMember) election).isHosted());
     }
   }
 

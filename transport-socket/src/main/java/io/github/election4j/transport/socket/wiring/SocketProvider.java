@@ -53,6 +53,11 @@ public record SocketProvider(PortRegistry registry, TransportOptions options, Re
   }
 
   @Override
+  public boolean isHosted() {
+    return false;
+  }
+
+  @Override
   public Optional<String> addressFault(String address) {
     return Address.validate(address);
   }
