@@ -5,6 +5,7 @@
 package io.github.election4j;
 
 import io.github.election4j.ConfigurationException.Fault;
+import io.github.election4j.internal.engine.Providers;
 import io.github.election4j.internal.settings.SettingPart;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.wire.WireLimits;

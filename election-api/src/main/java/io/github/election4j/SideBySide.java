@@ -6,6 +6,7 @@ package io.github.election4j;
 
 import static java.util.Objects.requireNonNull;
 
+import io.github.election4j.internal.engine.Providers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -13,6 +13,7 @@ import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.ElectionSettings.AllowAdmin;
 import io.github.election4j.internal.engine.ElectionPlan;
 import io.github.election4j.internal.engine.ElectionPlan.Storage;
+import io.github.election4j.internal.engine.Providers;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.wire.WireLimits;
 import java.nio.file.Path;

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.internal.engine.ElectionPlan;
+import io.github.election4j.internal.engine.Providers;
 import io.github.election4j.internal.engine.RecoveryPlan;
 import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.internal.settings.Settings;

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ConfigurationException.Fault;
+import io.github.election4j.internal.engine.MissingProvider;
+import io.github.election4j.internal.engine.Providers;
 import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionObserverProvider;
 import java.io.IOException;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.ElectionSettings.Timing;
+import io.github.election4j.internal.engine.Providers;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -67,7 +67,8 @@ class ArchitectureTest {
   private static final Pattern SIMULATED_SOURCE =
       Pattern.compile("(election-core|transport-socket)/src/main/");
 
-  private static final Set<String> UNSIMULATED_PACKAGES = Set.of("platform", "io", "log", "tls");
+  private static final Set<String> UNSIMULATED_PACKAGES =
+      Set.of("platform", "io", "log", "tls", "manual");
 
   /** What a simulation could not replace, and would make a seed give different runs. */
   private static final Pattern SYSTEM_ACCESS =
@@ -218,8 +219,8 @@ class ArchitectureTest {
 
   @Test
   @DisplayName(
-      "Within the core, only the log package calls System.Logger, because a logger may block"
-          + " forever")
+      "Within the core, only the log package calls System.Logger for a real member, because a"
+          + " logger may block forever")
   void logger() {
     Set<String> users = new TreeSet<>();
     USES.stream()
@@ -227,7 +228,8 @@ class ArchitectureTest {
         .map(use -> packageOf(use.group(1)))
         .filter(user -> user.startsWith(CORE))
         .forEach(users::add);
-    assertEquals(Set.of(CORE + "log"), users);
+    // A manual member has no lease that a blocked logger could end.
+    assertEquals(Set.of(CORE + "log", CORE + "manual"), users);
   }
 
   @Test

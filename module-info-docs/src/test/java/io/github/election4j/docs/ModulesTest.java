@@ -98,7 +98,7 @@ class ModulesTest {
     String looked =
         Files.readString(
             Project.ROOT.resolve(
-                "election-api/src/main/java/io/github/election4j/MissingProvider.java"));
+                "election-api/src/main/java/io/github/election4j/internal/engine/MissingProvider.java"));
     for (ModuleReference module : Project.modules()) {
       Path folder = Path.of(module.location().orElseThrow()).resolve("META-INF/services");
       Set<String> services = new TreeSet<>();

@@ -2,9 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.transport.inmemory;
-
-import static java.util.Objects.requireNonNull;
+package io.github.election4j.core.manual;
 
 import io.github.election4j.internal.schedule.Now;
 import java.time.Duration;
@@ -26,7 +24,7 @@ final class ManualClock {
   private final Queue<Timer> timers = new ConcurrentLinkedQueue<>();
 
   ManualClock(Instant start) {
-    this.start = requireNonNull(start, "start");
+    this.start = start;
   }
 
   Now now() {

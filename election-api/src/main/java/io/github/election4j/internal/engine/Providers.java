@@ -2,10 +2,13 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j;
+package io.github.election4j.internal.engine;
 
 import static java.util.Objects.requireNonNull;
 
+import io.github.election4j.ConfigurationException;
+import io.github.election4j.ConfigurationException.Fault;
+import io.github.election4j.ElectionException;
 import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionObserverProvider;
 import io.github.election4j.spi.TransportProvider;
@@ -30,7 +33,7 @@ import java.util.stream.Stream;
  * providers. Results are cached, so that members that are started together load each service and
  * validate each address only once.
  */
-final class Providers {
+public final class Providers {
 
   /** The number of failures after which iteration over a {@code ServiceLoader} stops. */
   private static final int MAX_FAILURES = 100;
@@ -49,12 +52,18 @@ final class Providers {
    */
   private final Map<List<Object>, Map<String, Set<String>>> destinations = new HashMap<>();
 
-  Optional<ElectionEngine> engine(Faults faults) {
+  /** Receives the reason why no provider was chosen, as the parts of a configuration error. */
+  public interface Errors {
+    void add(String setting, Object value, String rule);
+  }
+
+  /** Returns the only installed engine. */
+  public Optional<ElectionEngine> engine(Errors errors) {
     Found<ElectionEngine> found = find(ElectionEngine.class, engine -> engine.getClass().getName());
     if (found.usable().size() == 1) {
       return Optional.of(found.usable().get(0).instance());
     }
-    faults.add(
+    errors.add(
         "engine",
         found,
         found.usable().isEmpty()
@@ -63,12 +72,19 @@ final class Providers {
     return Optional.empty();
   }
 
+  /** Returns the only installed engine, or throws a {@link ConfigurationException}. */
+  public ElectionEngine requireEngine() {
+    List<Fault> faults = new ArrayList<>();
+    return engine((setting, value, rule) -> faults.add(new Fault(setting, value.toString(), rule)))
+        .orElseThrow(() -> new ConfigurationException(faults));
+  }
+
   /**
    * Returns the transport with the given name or, if no name is given, the only installed
    * transport. If {@code inmemory} and one other transport are installed, the other transport is
    * chosen, because users also install the in-memory jar to get {@code ManualElection}.
    */
-  Optional<TransportProvider> transport(Optional<String> name, Faults faults) {
+  public Optional<TransportProvider> transport(Optional<String> name, Errors errors) {
     Found<TransportProvider> found = find(TransportProvider.class, TransportProvider::name);
     List<Candidate<TransportProvider>> matching =
         found.usable().stream()
@@ -88,7 +104,7 @@ final class Providers {
       }
       return Optional.of(matching.get(0).instance());
     }
-    faults.add(
+    errors.add(
         "transport",
         name,
         (matching.isEmpty() ? noneRule(name) : severalRule(name)) + "; found: " + found);
@@ -100,7 +116,7 @@ final class Providers {
    * placeholder provider, which throws the error when called. The engine logs the error and
    * continues.
    */
-  List<ElectionObserverProvider> observers() {
+  public List<ElectionObserverProvider> observers() {
     Found<ElectionObserverProvider> found =
         find(ElectionObserverProvider.class, provider -> provider.getClass().getName());
     Stream<ElectionObserverProvider> broken = found.broken().stream().map(Providers::failing);
@@ -112,7 +128,7 @@ final class Providers {
    * third-party code, so if it throws, the exception is also returned as an error, and validation
    * continues.
    */
-  Optional<String> addressFault(TransportProvider transport, String address) {
+  public Optional<String> addressFault(TransportProvider transport, String address) {
     return addressFaults.computeIfAbsent(
         List.of(transport, address),
         ignored -> {
@@ -129,7 +145,8 @@ final class Providers {
    * Returns the destinations to which the addresses resolve. If the transport throws, the result is
    * empty, so that the member can still start.
    */
-  Map<String, Set<String>> destinations(TransportProvider transport, List<String> addresses) {
+  public Map<String, Set<String>> destinations(
+      TransportProvider transport, List<String> addresses) {
     return destinations.computeIfAbsent(
         List.of(transport, addresses),
         ignored -> {

@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j;
+package io.github.election4j.internal.engine;
 
 import java.util.Map;
 import java.util.Objects;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Describes one of this library's own engines or transports, and builds the installation advice
  * that an error message gives when that provider is not found.
  */
-record MissingProvider(String artifact, String module, String type) {
+public record MissingProvider(String artifact, String module, String type) {
 
   private static final Module API = MissingProvider.class.getModule();
 
@@ -72,7 +72,7 @@ record MissingProvider(String artifact, String module, String type) {
   }
 
   /** Returns advice on how to install a third-party transport. */
-  static String adviceForOthers() {
+  public static String adviceForOthers() {
     return "its module must provide TransportProvider, or on the class path META-INF/services must"
         + " name it; "
         + MERGE_SERVICES;

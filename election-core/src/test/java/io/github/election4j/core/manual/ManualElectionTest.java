@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.transport.inmemory;
+package io.github.election4j.core.manual;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -20,6 +20,7 @@ import io.github.election4j.NotLeaderException;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.inmemory.ManualElection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

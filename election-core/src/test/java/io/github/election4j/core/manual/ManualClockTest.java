@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.transport.inmemory;
+package io.github.election4j.core.manual;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,6 +15,7 @@ import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledRun;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.inmemory.ManualElection;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -124,7 +125,8 @@ class ManualClockTest {
   }
 
   @Test
-  @DisplayName("With atLeastOnceWithin, a tick that passes while 'other' leads runs at the next grant")
+  @DisplayName(
+      "With atLeastOnceWithin, a tick that passes while 'other' leads runs at the next grant")
   void repeatableTickOfOtherLeader() throws Exception {
     election.grant().schedule("report", REPEATABLE, this::record);
     election.handOver();

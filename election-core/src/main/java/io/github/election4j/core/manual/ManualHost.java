@@ -2,9 +2,10 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.transport.inmemory;
+package io.github.election4j.core.manual;
 
 import io.github.election4j.Registration;
+import io.github.election4j.internal.engine.ManualMember;
 import io.github.election4j.internal.schedule.Now;
 import io.github.election4j.internal.work.ThreadTaskLauncher;
 import io.github.election4j.internal.work.WorkHost;
@@ -21,10 +22,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
 
-/** The clock, threads and log of a {@link ManualElection}. An idle election has no thread. */
+/** The clock, threads and log of a {@link DefaultManualMember}. An idle election has no thread. */
 abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
+
+  /** The logger of the module that has {@code ManualElection}. */
+  private static final String LOGGER = "io.github.election4j.transport.inmemory";
 
   private final Executor workers =
       new ThreadPoolExecutor(
@@ -35,7 +38,10 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
           new SynchronousQueue<>(),
           body -> newPlatformThread("worker", body));
 
-  final Options options;
+  private final ManualMember.Plan plan;
+
+  /** Empty if the election follows the real clocks. */
+  final Optional<ManualClock> clock;
 
   /**
    * Guards {@link #blockingTasks}. While it is held at a count of 0, the job records are stable.
@@ -47,19 +53,9 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
   /** The number of tasks of {@link #executeBlocking} that have not ended. */
   private int blockingTasks;
 
-  ManualHost(Options options) {
-    this.options = options;
-  }
-
-  /** {@code clock} is empty if the election follows the real clocks. */
-  record Options(
-      boolean platformThreads,
-      UnaryOperator<String> wording,
-      Optional<ManualClock> clock,
-      Instant earliestTick) {
-    Options(Optional<ManualClock> clock) {
-      this(false, UnaryOperator.identity(), clock, Instant.MIN);
-    }
+  ManualHost(ManualMember.Plan plan) {
+    this.plan = plan;
+    clock = plan.start().map(ManualClock::new);
   }
 
   @Override
@@ -69,23 +65,23 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
 
   @Override
   public Now now() {
-    return options.clock.map(ManualClock::now).orElse(new Now(System.nanoTime(), Instant.now()));
+    return clock.map(ManualClock::now).orElse(new Now(System.nanoTime(), Instant.now()));
   }
 
   @Override
   public boolean hasRealClock() {
-    return options.clock.isEmpty();
+    return clock.isEmpty();
   }
 
   @Override
   public Instant earliestTick() {
-    return options.earliestTick;
+    return plan.earliestTick();
   }
 
   /** A pause between batches would never end while a manual clock stands still. */
   @Override
   public long batchNanos(int jobs) {
-    return options.clock.isPresent() ? 0 : WorkHost.super.batchNanos(jobs);
+    return clock.isPresent() ? 0 : WorkHost.super.batchNanos(jobs);
   }
 
   /** Waits until the scheduler has no work and a condition holds. Returns false on a timeout. */
@@ -139,8 +135,8 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
 
   @Override
   public void wakeAt(long atNanos, Runnable task) {
-    if (options.clock.isPresent()) {
-      options.clock.get().wakeAt(atNanos, task);
+    if (clock.isPresent()) {
+      clock.get().wakeAt(atNanos, task);
     } else {
       CompletableFuture.delayedExecutor(atNanos - nanoTime(), TimeUnit.NANOSECONDS, Runnable::run)
           .execute(task);
@@ -149,16 +145,18 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
 
   @Override
   public void log(Level level, long term, String topic, String text, Optional<Throwable> cause) {
-    InMemoryLog.logger()
-        .log(
-            System.Logger.Level.valueOf(level.name()),
-            PlainText.line(options.wording.apply(text)),
-            cause.orElse(null));
+    log(level, PlainText.line(plan.wording().apply(text)), cause);
+  }
+
+  /** Logs on the calling thread, because no lease depends on that thread. */
+  void log(Level level, String text, Optional<Throwable> cause) {
+    System.getLogger(LOGGER)
+        .log(System.Logger.Level.valueOf(level.name()), text, cause.orElse(null));
   }
 
   @Override
   public Thread newUserThread(String purpose, Runnable body) {
-    return (options.platformThreads ? Thread.ofPlatform().daemon() : Thread.ofVirtual())
+    return (plan.platformThreads() ? Thread.ofPlatform().daemon() : Thread.ofVirtual())
         .name(name(purpose))
         .unstarted(body);
   }
