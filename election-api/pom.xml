@@ -162,24 +162,6 @@
                   </jvmArgs>
                 </configuration>
               </execution>
-              <execution>
-                <id>mutation-of-jobs</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>mutationCoverage</goal>
-                </goals>
-                <configuration>
-                  <targetClasses>
-                    <param>io.github.election4j.internal.records.*</param>
-                    <param>io.github.election4j.internal.schedule.*</param>
-                  </targetClasses>
-                  <targetTests>
-                    <param>io.github.election4j.internal.records.*</param>
-                    <param>io.github.election4j.internal.schedule.*</param>
-                  </targetTests>
-                  <reportsDirectory>${project.build.directory}/pit-reports/jobs</reportsDirectory>
-                </configuration>
-              </execution>
             </executions>
           </plugin>
         </plugins>

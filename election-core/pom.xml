@@ -70,7 +70,8 @@
 
   <profiles>
     <!--
-      mvn -Pmutation -pl election-core -am verify runs the mutation tests of core.machine and of the api's package wire.
+      mvn -Pmutation -pl election-core -am verify runs the mutation tests of core.machine, of core.records with
+      core.schedule, and of the api's package wire.
       Maven itself must run on JDK 21 or newer. The run takes about half an hour on two busy cores.
       The tests of core.machine detect 90.1% of 2,665 mutations.
     -->
@@ -99,6 +100,24 @@
                   <excludedTestClasses>
                     <param>io.github.election4j.core.machine.ConnectivityTest</param>
                   </excludedTestClasses>
+                </configuration>
+              </execution>
+              <execution>
+                <id>mutation-of-jobs</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <configuration>
+                  <targetClasses>
+                    <param>io.github.election4j.core.records.*</param>
+                    <param>io.github.election4j.core.schedule.*</param>
+                  </targetClasses>
+                  <targetTests>
+                    <param>io.github.election4j.core.records.*</param>
+                    <param>io.github.election4j.core.schedule.*</param>
+                  </targetTests>
+                  <reportsDirectory>${project.build.directory}/pit-reports/jobs</reportsDirectory>
                 </configuration>
               </execution>
             </executions>

@@ -8,7 +8,7 @@ import io.github.election4j.Election;
 import io.github.election4j.JobStatus;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.ScheduledRun;
-import io.github.election4j.internal.work.JobRun;
+import io.github.election4j.internal.engine.EngineRun;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
@@ -148,18 +148,23 @@ final class JobMeters {
       Timer outcome = failures;
       try {
         job.run(run);
-        if (!JobRun.isInterrupted(run, Optional.empty())) {
+        if (!isInterrupted(run, Optional.empty())) {
           outcome = successes;
           lastSuccessMillis = registry.config().clock().wallTime();
         } else {
           outcome = cutShort;
         }
       } catch (Exception thrown) {
-        outcome = JobRun.isInterrupted(run, Optional.of(thrown)) ? cutShort : failures;
+        outcome = isInterrupted(run, Optional.of(thrown)) ? cutShort : failures;
         throw thrown;
       } finally {
         sample.stop(outcome);
       }
     }
+  }
+
+  /** A run of the application's own {@code Election} can only say whether it is valid. */
+  private static boolean isInterrupted(ScheduledRun run, Optional<Throwable> thrown) {
+    return run instanceof EngineRun own ? own.isInterrupted(thrown) : !run.isValid();
   }
 }

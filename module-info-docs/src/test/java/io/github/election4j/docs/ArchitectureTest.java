@@ -34,10 +34,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Checks which class uses which, as the JDK's jdeps reads it from the classes (design, section 2).
  *
- * <p>In the core and in the socket transport, neither packages nor classes form a cycle. In the
- * API, the root package uses {@code spi}, {@code engine} and {@code settings}, and all three use
- * the root package. {@code settings} never uses {@code spi}. {@code ByteTransport} opens the {@code
- * adapter}, which implements {@code spi}.
+ * <p>In the core and in the socket transport, neither packages nor classes form a cycle, except for
+ * {@link #MUTUAL}. In the API, the root package uses {@code spi}, {@code engine} and {@code
+ * settings}, and all three use the root package. {@code settings} never uses {@code spi}. {@code
+ * ByteTransport} opens the {@code adapter}, which implements {@code spi}.
  */
 @DisplayName("The dependencies between the library's classes")
 class ArchitectureTest {
@@ -83,6 +83,14 @@ class ArchitectureTest {
           Set.of("Outside", "Following", "Unsettled", "Leaderless", "Leading"),
           CORE + "replicas.discovery.ListRules",
           Set.of("ByAge", "ByPodUid"));
+
+  /** The only classes that use each other: a run knows its group, and a job starts its runs. */
+  private static final Map<String, String> MUTUAL =
+      Map.of(
+          CORE + "work.Run",
+          CORE + "work.RunRegistry",
+          CORE + "schedule.JobState",
+          CORE + "schedule.StartedRun");
 
   private static final List<MatchResult> USES = uses();
 
@@ -177,6 +185,7 @@ class ArchitectureTest {
         (type, cases) ->
             requireNonNull(graph.get(type))
                 .removeIf(used -> cases.contains(used.substring(used.lastIndexOf('.') + 1))));
+    MUTUAL.forEach((type, used) -> assertTrue(requireNonNull(graph.get(type)).remove(used), type));
     graph.keySet().removeIf(type -> !type.startsWith(prefix));
     assertAcyclic(graph);
   }
@@ -262,22 +271,5 @@ class ArchitectureTest {
     }
     violations.remove(PATH_AS_TEXT);
     assertEquals(List.of(), violations);
-  }
-
-  @Test
-  @DisplayName(
-      "In election-api, no other package uses the job packages internal.work, internal.schedule"
-          + " and internal.records")
-  void jobPackagesAreSeparate() throws IOException {
-    Pattern jobs = Pattern.compile("internal[./](work|schedule|records)[./]");
-    List<Path> others =
-        Project.files(".java").stream()
-            .filter(file -> file.startsWith(Project.ROOT.resolve("election-api/src/main")))
-            .filter(file -> !jobs.matcher(file.toString().replace('\\', '/')).find())
-            .toList();
-    assertTrue(others.size() > 100, others::toString);
-    for (Path file : others) {
-      assertFalse(jobs.matcher(Files.readString(file)).find(), file::toString);
-    }
   }
 }

@@ -12,7 +12,7 @@ import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
-import io.github.election4j.internal.work.LeaderWork;
+import io.github.election4j.core.work.LeaderWork;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -5,8 +5,8 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.core.driver.context.GroupListener;
-import io.github.election4j.internal.records.RecordFile;
-import io.github.election4j.internal.work.TaskLauncher;
+import io.github.election4j.core.records.RecordFile;
+import io.github.election4j.core.work.TaskLauncher;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.wire.VoteRecord;
 import java.util.concurrent.CompletableFuture;

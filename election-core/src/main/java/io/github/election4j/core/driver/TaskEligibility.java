@@ -12,7 +12,7 @@ import io.github.election4j.core.driver.context.DriverContext;
 import io.github.election4j.core.driver.context.Eligibility;
 import io.github.election4j.core.driver.context.Eligibility.Reason;
 import io.github.election4j.core.machine.NodeView;
-import io.github.election4j.internal.work.Backoff;
+import io.github.election4j.core.work.Backoff;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -5,9 +5,9 @@
 package io.github.election4j.core.log;
 
 import io.github.election4j.core.log.LogLine.Source;
+import io.github.election4j.core.work.WorkHost;
 import io.github.election4j.internal.log.Loggers;
 import io.github.election4j.internal.settings.ReplicaIds;
-import io.github.election4j.internal.work.WorkHost;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;

@@ -4,7 +4,7 @@
  */
 package io.github.election4j.core.manual;
 
-import io.github.election4j.internal.schedule.Now;
+import io.github.election4j.core.schedule.Now;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

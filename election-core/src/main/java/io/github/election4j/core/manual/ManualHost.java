@@ -5,10 +5,10 @@
 package io.github.election4j.core.manual;
 
 import io.github.election4j.Registration;
+import io.github.election4j.core.schedule.Now;
+import io.github.election4j.core.work.ThreadTaskLauncher;
+import io.github.election4j.core.work.WorkHost;
 import io.github.election4j.internal.engine.ManualMember;
-import io.github.election4j.internal.schedule.Now;
-import io.github.election4j.internal.work.ThreadTaskLauncher;
-import io.github.election4j.internal.work.WorkHost;
 import io.github.election4j.wire.PlainText;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -7,7 +7,7 @@ package io.github.election4j.core.store;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.core.platform.Scheduler;
-import io.github.election4j.internal.records.RecordFile;
+import io.github.election4j.core.records.RecordFile;
 import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
 import java.nio.file.Files;

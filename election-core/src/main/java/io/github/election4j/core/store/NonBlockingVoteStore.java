@@ -7,7 +7,7 @@ package io.github.election4j.core.store;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
-import io.github.election4j.internal.records.RecordFile;
+import io.github.election4j.core.records.RecordFile;
 import io.github.election4j.spi.VoteStore;
 import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;

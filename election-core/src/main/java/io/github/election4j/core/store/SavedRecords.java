@@ -6,9 +6,9 @@ package io.github.election4j.core.store;
 
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.Scheduler;
-import io.github.election4j.internal.records.JobRecord;
-import io.github.election4j.internal.records.RecordCodec;
-import io.github.election4j.internal.records.RecordFile;
+import io.github.election4j.core.records.JobRecord;
+import io.github.election4j.core.records.RecordCodec;
+import io.github.election4j.core.records.RecordFile;
 import io.github.election4j.wire.WireLimits;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;

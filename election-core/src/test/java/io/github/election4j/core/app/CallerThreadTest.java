@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.core.platform.SystemPlatform;
-import io.github.election4j.internal.work.TaskLauncher.Borrowed;
-import io.github.election4j.internal.work.ThreadTaskLauncher;
+import io.github.election4j.core.work.TaskLauncher.Borrowed;
+import io.github.election4j.core.work.ThreadTaskLauncher;
 import io.github.election4j.testkit.Await;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;

@@ -4,7 +4,7 @@
  */
 package io.github.election4j.core.driver;
 
-import io.github.election4j.internal.work.TaskLauncher;
+import io.github.election4j.core.work.TaskLauncher;
 
 /**
  * The thread of one run of a task in virtual time. It is interrupted at most once and ends at most

@@ -13,7 +13,7 @@ import io.github.election4j.core.app.TestThreads;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.SystemPlatform;
-import io.github.election4j.internal.work.CallTrigger;
+import io.github.election4j.core.work.CallTrigger;
 import io.github.election4j.testkit.Await;
 import java.time.Duration;
 import java.time.Instant;

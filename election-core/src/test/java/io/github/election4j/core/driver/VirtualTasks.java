@@ -9,7 +9,7 @@ import io.github.election4j.LeadershipTask;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.core.testkit.Timeline;
-import io.github.election4j.internal.work.TaskLauncher;
+import io.github.election4j.core.work.TaskLauncher;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

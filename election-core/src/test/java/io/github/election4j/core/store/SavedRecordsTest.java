@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.core.platform.Scheduler;
+import io.github.election4j.core.records.JobRecord;
+import io.github.election4j.core.records.RecordFile;
 import io.github.election4j.core.testkit.Nanos;
 import io.github.election4j.core.testkit.NodeClock;
 import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.core.testkit.Timeline;
-import io.github.election4j.internal.records.JobRecord;
-import io.github.election4j.internal.records.RecordFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

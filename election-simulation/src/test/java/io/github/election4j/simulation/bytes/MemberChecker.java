@@ -13,7 +13,7 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
-import io.github.election4j.internal.work.TaskLauncher;
+import io.github.election4j.core.work.TaskLauncher;
 import io.github.election4j.simulation.checks.Exclusivity;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;

@@ -8,7 +8,7 @@ import static io.github.election4j.core.testkit.Nanos.SECOND;
 
 import io.github.election4j.Leadership;
 import io.github.election4j.core.driver.FakeTaskThread;
-import io.github.election4j.internal.work.TaskLauncher;
+import io.github.election4j.core.work.TaskLauncher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -8,10 +8,7 @@ import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
-import io.github.election4j.internal.records.Replication;
-import io.github.election4j.internal.schedule.Timetable;
-import io.github.election4j.internal.work.LeaderWork;
-import io.github.election4j.internal.work.WorkHost;
+import io.github.election4j.core.work.WorkHost;
 import io.github.election4j.simulation.bytes.SeedOutcome;
 import io.github.election4j.wire.Message;
 import java.io.File;
@@ -45,13 +42,6 @@ public final class MutantLoader extends ClassLoader {
           "io.github.election4j.transport.socket.",
           "io.github.election4j.simulation.");
 
-  /** Of the API's module, no other package uses these, so they can be defined again. */
-  private static final List<String> WORK =
-      List.of(
-          Replication.class.getPackageName() + ".",
-          Timetable.class.getPackageName() + ".",
-          LeaderWork.class.getPackageName() + ".");
-
   /** One log for all copies, because it has a thread. */
   private static final String LOG = MemberLog.class.getPackageName() + ".";
 
@@ -69,11 +59,7 @@ public final class MutantLoader extends ClassLoader {
 
   private static final List<Path> SOURCES =
       List.of(
-          Path.of("../election-core/src/main/java"),
-          Path.of("../transport-socket/src/main/java"),
-          Path.of("../election-api/src/main/java/io/github/election4j/internal/records"),
-          Path.of("../election-api/src/main/java/io/github/election4j/internal/schedule"),
-          Path.of("../election-api/src/main/java/io/github/election4j/internal/work"));
+          Path.of("../election-core/src/main/java"), Path.of("../transport-socket/src/main/java"));
 
   /** By resource name. Each fault defines hundreds of classes, and nearly all are unchanged. */
   private static final Map<String, Optional<byte[]>> REAL_CLASSES = new ConcurrentHashMap<>();
@@ -172,8 +158,7 @@ public final class MutantLoader extends ClassLoader {
   }
 
   private static boolean isRedefined(String name) {
-    return (REDEFINED.stream().anyMatch(name::startsWith)
-            || WORK.stream().anyMatch(name::startsWith))
+    return REDEFINED.stream().anyMatch(name::startsWith)
         && !name.startsWith(LOG)
         && SHARED.stream().map(Class::getName).noneMatch(name::equals);
   }

@@ -8,7 +8,7 @@ import static io.github.election4j.core.testkit.Nanos.SECOND;
 import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 import static io.github.election4j.simulation.jobs.JobTimes.RECORD_NANOS;
 
-import io.github.election4j.internal.schedule.JobEvent.Kind;
+import io.github.election4j.core.schedule.JobEvent.Kind;
 import io.github.election4j.simulation.jobs.JobPlan.Job;
 import io.github.election4j.simulation.jobs.JobProcess.JobThread;
 import java.util.ArrayList;

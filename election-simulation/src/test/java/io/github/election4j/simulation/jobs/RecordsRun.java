@@ -6,17 +6,17 @@ package io.github.election4j.simulation.jobs;
 
 import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 
+import io.github.election4j.core.records.JobRecord;
+import io.github.election4j.core.records.Members;
+import io.github.election4j.core.records.RecordCall;
+import io.github.election4j.core.records.RecordCodec;
+import io.github.election4j.core.records.RecordLeader;
+import io.github.election4j.core.records.RecordMessage;
+import io.github.election4j.core.records.RecordStore;
+import io.github.election4j.core.records.Replication;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Timeline;
 import io.github.election4j.core.testkit.Violation;
-import io.github.election4j.internal.records.JobRecord;
-import io.github.election4j.internal.records.Members;
-import io.github.election4j.internal.records.RecordCall;
-import io.github.election4j.internal.records.RecordCodec;
-import io.github.election4j.internal.records.RecordLeader;
-import io.github.election4j.internal.records.RecordMessage;
-import io.github.election4j.internal.records.RecordStore;
-import io.github.election4j.internal.records.Replication;
 import io.github.election4j.simulation.checks.Run;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;

@@ -6,13 +6,13 @@ package io.github.election4j.simulation.jobs;
 
 import static io.github.election4j.core.testkit.Nanos.SECOND;
 
+import io.github.election4j.core.records.JobRecord;
+import io.github.election4j.core.records.RecordCodec;
+import io.github.election4j.core.records.RecordMessage;
+import io.github.election4j.core.records.RecordMessage.Kind;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.internal.adapter.Calls;
 import io.github.election4j.internal.adapter.Router;
-import io.github.election4j.internal.records.JobRecord;
-import io.github.election4j.internal.records.RecordCodec;
-import io.github.election4j.internal.records.RecordMessage;
-import io.github.election4j.internal.records.RecordMessage.Kind;
 import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.wire.Envelope;

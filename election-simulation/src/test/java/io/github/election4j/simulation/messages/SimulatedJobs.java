@@ -6,8 +6,8 @@ package io.github.election4j.simulation.messages;
 
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
-import io.github.election4j.internal.work.CallTrigger;
-import io.github.election4j.internal.work.TaskLauncher;
+import io.github.election4j.core.work.CallTrigger;
+import io.github.election4j.core.work.TaskLauncher;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;

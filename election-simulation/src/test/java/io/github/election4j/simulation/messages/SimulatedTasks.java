@@ -6,7 +6,7 @@ package io.github.election4j.simulation.messages;
 
 import io.github.election4j.Leadership;
 import io.github.election4j.core.driver.FakeTaskThread;
-import io.github.election4j.internal.work.TaskLauncher;
+import io.github.election4j.core.work.TaskLauncher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
