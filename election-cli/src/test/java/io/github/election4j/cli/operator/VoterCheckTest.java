@@ -91,7 +91,9 @@ class VoterCheckTest {
     String id = word.substring(0, 1);
     MemberRole role = configuration.isVoter(id) ? MemberRole.FOLLOWER : MemberRole.OBSERVER;
     MemberAnswer answer =
-        with(id.equals("a") ? Answers.leader(id, 4) : as(id, role, 4), configuration);
+        flagged(
+            with(id.equals("a") ? Answers.leader(id, 4) : as(id, role, 4), configuration),
+            word.contains("ineligible") ? StatusFlag.INELIGIBLE : StatusFlag.ELIGIBLE);
     Map<String, Long> counters =
         word.contains("ineligible") ? Map.of("not-eligible-application", 1L) : Map.of();
     return word.contains("remote")
@@ -135,6 +137,7 @@ class VoterCheckTest {
         "a b c:ineligible",
         "a b:remote c:remote",
         "a:remote b c:ineligible",
+        "a:remote b:ineligible c:remote",
         "a b c d:observer:ineligible"
       })
   @DisplayName(
@@ -151,11 +154,11 @@ class VoterCheckTest {
         "a b:ineligible c:ineligible",
         "a b:ineligible c:witness",
         "a b:ineligible c:witness d:observer",
-        "a:remote b:ineligible c:remote"
+        "a:remote b:ineligible:remote c:witness:remote"
       })
   @DisplayName(
       "If a follower is not eligible to lead, election status --all fails unless another follower"
-          + " is known to be eligible")
+          + " is eligible")
   void needsSuccessor(String members) {
     String missing = missing(cluster(members));
     assertWording("--all: " + members, missing);
@@ -196,12 +199,11 @@ class VoterCheckTest {
 
   @Test
   @DisplayName(
-      "election status --all warns if stopping one member would leave the cluster without a leader,"
-          + " or if eligibility could not be checked")
+      "election status --all warns if stopping one member would leave the cluster without a leader")
   void cautions() {
     assertEquals("", cautions("a b c:witness"));
-    assertEquals("", cautions("a b c:remote"));
-    for (String members : List.of("a b", "a b:witness c:witness", "a b:remote c:remote")) {
+    assertEquals("", cautions("a b:remote c:remote"));
+    for (String members : List.of("a b", "a b:witness c:witness")) {
       assertWording("--all: caution for " + members, cautions(members));
     }
   }
