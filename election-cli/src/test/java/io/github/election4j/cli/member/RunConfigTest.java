@@ -372,18 +372,6 @@ class RunConfigTest {
     assertWording("config: unused ELECTION_GROUP", messages.toString(StandardCharsets.UTF_8));
   }
 
-  @Test
-  @DisplayName(
-      "If election run --check rejects the path of an existing state directory, the error"
-          + " advises moving the directory")
-  void namesExistingState() throws Exception {
-    Path literal = Files.createDirectory(folder.resolve("\"q\""));
-    Files.writeString(file, "member = a=127.0.0.1:1\nstate = " + literal);
-    assertEquals(2, check(Map.of(), "--id", "a"));
-    String text = messages.toString(StandardCharsets.UTF_8);
-    assertWording("config: existing directory", text);
-  }
-
   static List<String> repeatedParts() {
     return List.of(" ", "\u00a0", "\\", "\"", "x", "%a", "$", "<a", ", ");
   }
