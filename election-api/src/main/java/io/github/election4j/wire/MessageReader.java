@@ -8,7 +8,6 @@ import io.github.election4j.wire.ControlReply.Outcome;
 import io.github.election4j.wire.ReplyHeader.Hints;
 import io.github.election4j.wire.ReplyHeader.LeaderHint;
 import io.github.election4j.wire.WireFormatException.Fault;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
@@ -90,26 +89,12 @@ final class MessageReader {
   private ControlReply.StatusReply readStatusReply() throws WireFormatException {
     return new ControlReply.StatusReply(
         readSender(),
-        readRole(),
+        readCode("role", ROLES, MemberRole::code),
         in.readLong(),
         readOptionalName(in, "leader id"),
         in.readBoolean(),
         in.readLong(),
         ConfigurationFormat.read(in));
-  }
-
-  /**
-   * Reads a role, which is normally encoded as a one-byte code. Members that run early versions
-   * write the role's name as a string instead. The bytes of such a string cannot be mistaken for a
-   * code followed by a term.
-   */
-  private MemberRole readRole() throws WireFormatException {
-    for (MemberRole role : ROLES) {
-      if (in.skipText(role.name().getBytes(StandardCharsets.US_ASCII))) {
-        return role;
-      }
-    }
-    return readCode("role", ROLES, MemberRole::code);
   }
 
   private RequestHeader readRequestHeader() throws WireFormatException {

@@ -104,20 +104,6 @@ final class GoldenFramesTest {
     assertEquals(DIGEST_OF_RELEASED, hex(digest));
   }
 
-  @Test
-  @DisplayName(
-      "WireCodec still decodes a status reply in the old format, which encodes the role as a"
-          + " string")
-  void readsNamesOfRoles() throws Exception {
-    int role = 2 * 37;
-    for (MemberRole each : MemberRole.values()) {
-      byte[] frame = frames("message").get("status-reply-without-leader-" + each);
-      String name = "00%02x%s".formatted(each.name().length(), hex(each.name().getBytes(UTF_8)));
-      String early = hex(frame).substring(0, role) + name + hex(frame).substring(role + 2);
-      assertEquals(CODEC.decode(frame), CODEC.decode(HexFormat.of().parseHex(early)));
-    }
-  }
-
   private static String hex(byte[] bytes) {
     return HexFormat.of().formatHex(bytes);
   }
