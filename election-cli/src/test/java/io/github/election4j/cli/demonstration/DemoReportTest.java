@@ -135,7 +135,7 @@ class DemoReportTest {
     assertEquals(
         List.of(
             at + "\"demo-act\",\"title\":\"Kill 1\"}",
-            at + "\"demo-killed\",\"member\":\"a\",\"node\":\"a\",\"term\":1}",
+            at + "\"demo-killed\",\"member\":\"a\",\"term\":1}",
             event(190, EventKind.LEADERSHIP_GAINED).toJson()),
         shown.lines().toList());
   }
@@ -157,7 +157,7 @@ class DemoReportTest {
     List<String> afterTime = shown.lines().map(line -> line.substring(36)).toList();
     assertEquals(
         List.of(
-            "\"group\":\"demo\",\"event\":\"demo-process-started\",\"member\":\"a\",\"node\":\"a\",\"address\":\"h:1\",\"pid\":42}",
+            "\"group\":\"demo\",\"event\":\"demo-process-started\",\"member\":\"a\",\"address\":\"h:1\",\"pid\":42}",
             "\"group\":\"demo\",\"event\":\"demo-act\",\"title\":\"Kill 1\"}",
             "\"group\":\"demo\",\"event\":\"demo-agreed\",\"leader\":\"b\",\"term\":2,\"gapMicros\":190000}",
             "\"group\":\"demo\",\"event\":\"demo-finished\",\"good\":false,\"kills\":["

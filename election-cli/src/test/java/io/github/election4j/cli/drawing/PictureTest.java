@@ -145,15 +145,10 @@ class PictureTest {
   }
 
   @Test
-  @DisplayName(
-      "election draw shows a program's start only once, although it is logged as both"
-          + " program-started and command-started")
-  void formerNames() throws IOException {
+  @DisplayName("election draw shows a program's start as one mark")
+  void programStart() throws IOException {
     String started = new Logs().event(0, "a", EventKind.PROGRAM_STARTED, 1, "leader of a").text();
-    assertEquals(2, started.lines().count());
     assertEquals(1, Logs.read(started).histories().getFirst().lanes().getFirst().marks().size());
-    String former = started.lines().toList().get(1).replace("\"member\":\"a\",", "");
-    assertEquals(1, Logs.read(former).histories().getFirst().lanes().getFirst().marks().size());
   }
 
   @ParameterizedTest

@@ -65,7 +65,7 @@ class EventPrinterTest {
           + " leader and role at that moment")
   void writesJson() {
     String start =
-        "{\"at\":\"2026-01-31T09:05:00.000125Z\",\"member\":\"a\",\"node\":\"a\",\"group\":\"g\",\"event\":";
+        "{\"at\":\"2026-01-31T09:05:00.000125Z\",\"member\":\"a\",\"group\":\"g\",\"event\":";
     assertEquals(
         List.of(
             start + "\"started\",\"term\":6,\"leader\":null,\"role\":\"follower\"}",
@@ -217,8 +217,8 @@ class EventPrinterTest {
 
     List<String> lines = json.toString(StandardCharsets.UTF_8).lines().toList();
     assertTrue(lines.get(0).endsWith(",\"pid\":4711}"), lines.get(0));
-    assertTrue(lines.get(1).contains("\"event\":\"command-started\""), lines.get(1));
-    EventLine ended = EventLine.fromJson(lines.get(2));
+    assertEquals(2, lines.size());
+    EventLine ended = EventLine.fromJson(lines.get(1));
     assertEquals(EventKind.PROGRAM_ENDED, ended.kind());
     assertEquals(7, ended.term());
     assertEquals("143", ended.details().get("status"));

@@ -299,13 +299,9 @@ class LeaderProgramProcessTest {
     }
   }
 
-  /**
-   * Returns the events in the output. Duplicates under the legacy event names {@code command-*} are
-   * omitted.
-   */
   private static List<EventLine> events(ElectionImage.Result result) {
     return result.output().stream()
-        .filter(line -> line.startsWith("{") && !line.contains("\"event\":\"command-"))
+        .filter(line -> line.startsWith("{"))
         .map(EventLine::fromJson)
         .toList();
   }
