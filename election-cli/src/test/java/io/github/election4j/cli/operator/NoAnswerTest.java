@@ -69,7 +69,6 @@ class NoAnswerTest {
             List.of(),
             Optional.empty(),
             "g",
-            true,
             new Connections(Optional.empty(), Optional.empty()),
             Duration.ofSeconds(1));
     assertWording(
@@ -89,7 +88,6 @@ class NoAnswerTest {
             List.of(),
             Optional.empty(),
             "g",
-            true,
             new Connections(Optional.empty(), Optional.empty()),
             Duration.ofSeconds(timeoutSeconds))) {
       return client.withSearchTimeout().timeout().toSeconds();

@@ -178,6 +178,30 @@ class OperatorTest {
     }
   }
 
+  @Test
+  @DisplayName(
+      "election reset for the group in ELECTION_GROUP is refused by a member of the group"
+          + " 'default', and the message names the group")
+  void otherGroupInEnvironment() throws Exception {
+    CommandLine withVariable =
+        new CommandLine(
+            List.of(AdminSubcommand.reset()),
+            new Terminal(output, messages),
+            Map.of("ELECTION_GROUP", "orders"));
+    try (Election election = start(AllowAdmin.LOOPBACK)) {
+      assertEquals("default", election.status().group());
+      long term = election.status().term();
+
+      List<String> words = List.of("reset", "--id", "a", "--member", "a=" + address);
+      assertEquals(1, Commands.runPatiently(withVariable, words), this::output);
+
+      assertTrue(messages().contains("'orders'"), messages());
+      assertWording("admin: other group in ELECTION_GROUP", messages());
+      assertTrue(election.isLeader());
+      assertEquals(term, election.status().term());
+    }
+  }
+
   /** Masks the reason for a refused connection, which differs between operating systems. */
   private static String withoutReason(String text) {
     return text.replaceAll("(member 'a': )[^;]*", "$1...");

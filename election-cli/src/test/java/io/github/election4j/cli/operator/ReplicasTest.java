@@ -340,7 +340,6 @@ class ReplicasTest {
             candidates,
             Optional.empty(),
             "default",
-            true,
             new Connections(Optional.empty(), Optional.empty()),
             TIMEOUT)) {
       assertEquals(first, Replicas.firstAnswering(probe).address());
@@ -391,7 +390,6 @@ class ReplicasTest {
             List.of(),
             Optional.empty(),
             "default",
-            true,
             new Connections(Optional.empty(), Optional.empty()),
             TIMEOUT)) {
       status = (StatusReply) client.call(member, new StatusRequest());

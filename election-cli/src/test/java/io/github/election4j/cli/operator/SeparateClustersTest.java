@@ -137,7 +137,7 @@ class SeparateClustersTest {
             List.of(Answers.follower("c", 5, "b")).iterator());
     List<Member> given = List.of(ofA.getFirst().member(), ofB.getFirst().member());
     Connections unused = new Connections(Optional.empty(), Optional.empty());
-    try (Client client = new Client(given, Optional.empty(), "g", true, unused, Await.TIMEOUT)) {
+    try (Client client = new Client(given, Optional.empty(), "g", unused, Await.TIMEOUT)) {
       return ClusterReport.survey(client, (member, to) -> answers.get(member.id()).next());
     }
   }

@@ -130,7 +130,7 @@ class SeparateMachinesTest {
     output.reset();
     Connections connections = new Connections(Optional.of(machines), Optional.empty());
     try (Client client =
-        new Client(List.of(A, B, C), Optional.empty(), "default", true, connections, timeout)) {
+        new Client(List.of(A, B, C), Optional.empty(), "default", connections, timeout)) {
       Terminal terminal = new Terminal(output, output);
       int status = action.run(new ManyGroups(client, groups, false, terminal));
       while (!terminal.flushMessages()) {

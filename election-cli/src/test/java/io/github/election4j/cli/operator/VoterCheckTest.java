@@ -337,8 +337,7 @@ class VoterCheckTest {
         };
     Connections connections = new Connections(Optional.of(silent), Optional.empty());
     try (Client client =
-        new Client(
-            List.of(), Optional.empty(), "default", true, connections, Duration.ofSeconds(1))) {
+        new Client(List.of(), Optional.empty(), "default", connections, Duration.ofSeconds(1))) {
       answers[2] = answers[2].withPeers(client);
     }
     assertWording("--all: late report", missing(answers).replaceAll("\\d+", "N"));
