@@ -28,6 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A supervised program on unusually configured systems")
@@ -242,18 +243,55 @@ class LeaderProgramSystemProcessTest {
         List.of("status: 1", "later lines: 0"), result.output(), result.messages()::toString);
   }
 
+  /** The ways in which a program ends: its last commands, and the member's exit status. */
+  enum Ending {
+    HAND_OVER("echo > hand-over; exec sleep 1000", 0),
+    SUCCESS("exit 0", 0),
+    FAILURE("exit 7", 7),
+    CRASH("kill -s KILL $$", 137);
+
+    private final String commands;
+    private final String status;
+
+    Ending(String commands, int status) {
+      this.commands = commands;
+      this.status = "status: " + status;
+    }
+
+    /** Returns the commands with which root causes this ending. {@code $!} is the member. */
+    String cause() {
+      return this == HAND_OVER ? "until [ -e hand-over ]; do sleep 0.05; done; kill $!" : "";
+    }
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "exit 7, status: 7, orphan: stopped",
-    "kill -s KILL $$, status: 137, orphan: stopped",
-    // Released scripts close descriptor 9 in order to keep a background process alive.
-    "exit 0, status: 0, orphan: working"
-  })
+  @EnumSource
+  @DisplayName("Without a cgroup, an orphan that lacks descriptor 9 is terminated at every end")
+  void endsOrphan(Ending ending) throws Exception {
+    ElectionImage.Result result = withOrphan("", "", ending.commands, ending.cause());
+    assertEquals(
+        List.of(ending.status, "orphan: stopped"), result.output(), result.messages()::toString);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @DisplayName("With a cgroup, an orphan that lacks descriptor 9 is terminated at every end")
+  void endsOrphanInControlGroup(Ending ending) throws Exception {
+    ElectionImage.Result result = withOrphan(DELEGATION, "", ending.commands, ending.cause());
+    assumeTrue(result.status() != NOT_HERE, "no control group can be made here");
+    assertEquals(
+        List.of(ending.status, "orphan: stopped"), result.output(), result.messages()::toString);
+  }
+
+  @ParameterizedTest
+  @EnumSource
   @DisplayName(
-      "Without a cgroup, an orphan that lacks descriptor 9 is terminated only if the program fails")
-  void endsOrphanAfterFailure(String ending, String status, String orphan) throws Exception {
-    ElectionImage.Result result = withOrphan(ending, "");
-    assertEquals(List.of(status, orphan), result.output(), result.messages()::toString);
+      "Without a cgroup, a process that lacks descriptor 9 survives every end if setsid -f started"
+          + " it")
+  void sparesOwnSession(Ending ending) throws Exception {
+    ElectionImage.Result result = withOrphan("", "setsid -f", ending.commands, ending.cause());
+    assertEquals(
+        List.of(ending.status, "orphan: working"), result.output(), result.messages()::toString);
   }
 
   @Test
@@ -279,6 +317,8 @@ class LeaderProgramSystemProcessTest {
     String witness = "sh -c 'trap \"echo > signalled; exit\" TERM; echo > ready; sleep 1000' &";
     ElectionImage.Result result =
         withOrphan(
+            "",
+            "",
             witness + " until [ -e unlisted ]; do sleep 0.05; done; exit 7",
             """
             until [ -e ready ]; do sleep 0.05; done
@@ -293,35 +333,39 @@ class LeaderProgramSystemProcessTest {
   }
 
   /**
-   * Runs a member without a cgroup, whose program reuses descriptor 9, starts a worker, and then
-   * runs {@code ending}. Root runs the commands {@code meanwhile}. The output is the member's exit
-   * status and the worker's state after that exit.
+   * Runs a member whose program reuses descriptor 9, starts a worker as an orphan with {@code
+   * launcher}, and then runs {@code ending}. Root runs the commands {@code before} and {@code
+   * meanwhile}. The member has no cgroup unless {@code before} delegates one. The output is the
+   * member's exit status and the worker's state after that exit.
    */
-  private ElectionImage.Result withOrphan(String ending, String meanwhile) throws Exception {
+  private ElectionImage.Result withOrphan(
+      String before, String launcher, String ending, String meanwhile) throws Exception {
     requireNamespaces();
     Files.writeString(
         folder.resolve("program"),
         """
         pipe=$(readlink /proc/$$/fd/9)
         exec 9> lock
-        # Until the supervisor closes its second write end, it would search after any exit.
+        # The supervisor's second write end would keep the pipe open, and so cause a search.
         while [ $(ls -l /proc/$PPID/fd | grep -cF "$pipe") -gt 1 ]; do sleep 0.05; done
-        timeout 1000 sh -c 'while :; do echo >> work; sleep 0.05; done' &
+        (%s timeout 1000 sh -c 'while :; do echo >> work; sleep 0.05; done' &)
         until [ -s work ]; do sleep 0.05; done
+        %s
         """
-            + ending);
+            .formatted(launcher, ending));
     List<String> member = member("state");
     member.addAll(List.of("--grace", "1m", "--", "sh", "program"));
     String script =
         """
         cd %s
+        %s
         setpriv --reuid=65534 --regid=65534 --clear-groups "$@" &
         %s
         wait $!
         echo "status: $?"
         grep -qsx timeout /proc/[0-9]*/comm && echo "orphan: working" || echo "orphan: stopped"
         """;
-    return inNamespace(script.formatted(folder, meanwhile), member);
+    return inNamespace(script.formatted(folder, before, meanwhile), member);
   }
 
   private List<String> memberWithForeignChild() throws Exception {

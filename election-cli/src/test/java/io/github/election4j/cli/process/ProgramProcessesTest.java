@@ -41,20 +41,16 @@ class ProgramProcessesTest {
           HostSystem.WINDOWS,
           pid -> Optional.of(program));
 
-  private Progress end(long forcedForNanos) {
-    return processes.end(forcedForNanos, /* failed= */ false);
-  }
-
   @Test
   @DisplayName(
       "A supervised program is not reported as ended while its process is alive, even if the"
           + " process's command line is unavailable")
   void hiddenCommand() {
     program.killable = false;
-    assertEquals(Progress.ENDING, end(IN_GRACE));
-    assertEquals(Progress.STUCK, end(LONG_AFTER_KILL));
+    assertEquals(Progress.ENDING, processes.end(IN_GRACE));
+    assertEquals(Progress.STUCK, processes.end(LONG_AFTER_KILL));
     program.alive = false;
-    assertEquals(Progress.ENDED, end(LONG_AFTER_KILL));
+    assertEquals(Progress.ENDED, processes.end(LONG_AFTER_KILL));
   }
 
   @Test
@@ -65,7 +61,7 @@ class ProgramProcessesTest {
     FakeProcess child = new FakeProcess();
     program.child = Optional.of(child);
     program.failingListings = 2;
-    assertEquals(Progress.ENDED, end(IN_GRACE));
+    assertEquals(Progress.ENDED, processes.end(IN_GRACE));
     assertFalse(program.alive || child.alive);
   }
 
@@ -75,15 +71,15 @@ class ProgramProcessesTest {
           + " fails")
   void listingAlwaysFails() {
     program.failingListings = Integer.MAX_VALUE;
-    assertEquals(Progress.ENDING, end(IN_GRACE));
+    assertEquals(Progress.ENDING, processes.end(IN_GRACE));
     assertFalse(program.alive);
-    assertEquals(Progress.STUCK, end(LONG_AFTER_KILL));
+    assertEquals(Progress.STUCK, processes.end(LONG_AFTER_KILL));
     assertWording("program: children unknown", processes.describeRest());
   }
 
   @Test
   @DisplayName(
-      "A failed program is reported as ended as soon as its pipe closes, even right after a search")
+      "A program is reported as ended as soon as its pipe closes, even right after a search")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh")
   void pipeClosesAfterSearch() {
     Path unused = Path.of("unused");
@@ -99,9 +95,9 @@ class ProgramProcessesTest {
             HostSystem.OTHER_UNIX,
             pid -> Optional.empty());
 
-    assertEquals(Progress.ENDING, withPipe.end(IN_GRACE, /* failed= */ true));
+    assertEquals(Progress.ENDING, withPipe.end(IN_GRACE));
     pipe.ended().complete(true);
-    assertEquals(Progress.ENDED, withPipe.end(IN_GRACE, /* failed= */ true));
+    assertEquals(Progress.ENDED, withPipe.end(IN_GRACE));
   }
 
   /** A process for which the operating system provides no details, such as its command or user. */
