@@ -11,15 +11,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The options file for --config")
 class OptionsFileTest {
@@ -111,6 +115,37 @@ class OptionsFileTest {
     assertWording("options file: missing", refusal());
     Files.write(file, "group = über".getBytes(StandardCharsets.ISO_8859_1));
     assertWording("options file: Latin-1", refusal());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "# in C:\\\nstate = /v\njson = true",
+        "  ! in C:\\\nstate = /v\njson = true",
+        "state = /v\\\\\njson = true",
+        "state = /v\\\\\\\n  w\njson = true",
+        "state \\\n  = /v\njson = true",
+        "state = \\\n  /v\\\n\njson = true",
+        "json true\nstate /v\\"
+      })
+  @DisplayName("A backslash at the end of a line has the same meaning as for java.util.Properties")
+  void continuesLikeProperties(String text) throws Exception {
+    Properties expected = new Properties();
+    expected.load(new StringReader(text));
+
+    Arguments arguments = read(text);
+
+    arguments.refuseFaults();
+    assertEquals(List.of(expected.getProperty("state")), arguments.values("state"));
+    assertTrue(arguments.has("json"));
+  }
+
+  @Test
+  @DisplayName("No-break spaces around the separator do not become part of a key or a value")
+  void noBreakSpaces() throws Exception {
+    Arguments arguments = read("\u00a0state \u00a0=\u00a0 /v\u00a0\n");
+    arguments.refuseFaults();
+    assertEquals(List.of("/v"), arguments.values("state"));
   }
 
   @Test

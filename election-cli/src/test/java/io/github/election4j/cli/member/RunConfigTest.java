@@ -159,6 +159,7 @@ class RunConfigTest {
         "state = ~/votes",
         "state = ${HOME}/votes",
         "state = C:\\election\\votes",
+        "state = C:\\users\\votes",
         "state = votes  # fast",
         "bind = 0.0.0.0:0",
         "member = a=h:1; b=i:1",
