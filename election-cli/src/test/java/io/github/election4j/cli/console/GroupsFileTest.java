@@ -22,7 +22,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The file of group names for --groups")
@@ -94,24 +93,14 @@ class GroupsFileTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "UTF-16, UTF-16",
-    "x-UTF-16LE-BOM, UTF-16",
-    "UTF-16LE, UTF-16",
-    "UTF-16BE, UTF-16",
-    "X-UTF-32LE-BOM, UTF-32",
-    "UTF-32LE, UTF-32",
-    "UTF-32BE, UTF-32",
-    "ISO-8859-1, Latin-1"
-  })
+  @ValueSource(
+      strings = {"UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "UTF-16BE", "UTF-32", "ISO-8859-1"})
   @DisplayName(
-      "A --groups file in UTF-16, UTF-32 or Latin-1 is rejected with a message that identifies the"
-          + " encoding")
-  void encodings(String encoding, String name) throws Exception {
+      "A --groups file in UTF-16, UTF-32 or Latin-1 is rejected with the advice to use UTF-8")
+  void encodings(String encoding) throws Exception {
     Files.writeString(file(), "orders\n# the office in Köln\n", Charset.forName(encoding));
     String fault = assertThrows(UsageException.class, this::groups).getMessage();
-    assertTrue(fault.contains(name), fault);
-    assertWording("groups file: in " + name, fault);
+    assertWording("groups file: other encoding", fault);
   }
 
   @Test

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The options file for --config")
@@ -110,11 +111,17 @@ class OptionsFileTest {
   }
 
   @Test
-  @DisplayName("An options file is refused if it is missing or is not in UTF-8")
-  void mustBeReadable() throws IOException {
+  @DisplayName("An options file is refused if it is missing")
+  void mustExist() {
     assertWording("options file: missing", refusal());
-    Files.write(file, "group = über".getBytes(StandardCharsets.ISO_8859_1));
-    assertWording("options file: Latin-1", refusal());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ISO-8859-1, über", "UTF-16, a", "x-UTF-16LE-BOM, a", "UTF-16LE, a", "UTF-16BE, a"})
+  @DisplayName("An options file in Latin-1 or UTF-16 is refused with the advice to use UTF-8")
+  void encodings(String encoding, String value) throws IOException {
+    Files.writeString(file, "group = " + value, Charset.forName(encoding));
+    assertWording("options file: other encoding", refusal());
   }
 
   @ParameterizedTest

@@ -141,19 +141,17 @@ class TlsOptionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
   @DisplayName(
-      "A certificate or password file in UTF-16 or UTF-32 is rejected with a message that"
-          + " identifies the encoding")
+      "A certificate or password file in UTF-16 or UTF-32 is rejected with the advice to use UTF-8")
   void encodings(String encoding) throws Exception {
     Path pair = TestAuthority.named("ours").issue("election://g/a").write(folder.resolve("a.pem"));
     String text = Files.readString(pair);
     Path wide = Files.writeString(folder.resolve("wide"), text, Charset.forName(encoding));
-    String name = encoding.substring(0, 6);
-    assertRefused("authority in " + name, "--tls-cert=" + pair, "--tls-ca=" + wide);
+    assertRefused("authority in another encoding", "--tls-cert=" + pair, "--tls-ca=" + wide);
     Files.writeString(wide, text);
     Files.writeString(wide, text, Charset.forName(encoding), StandardOpenOption.APPEND);
-    assertRefused("authority in " + name, "--tls-cert=" + pair, "--tls-ca=" + wide);
+    assertRefused("authority in another encoding", "--tls-cert=" + pair, "--tls-ca=" + wide);
     Files.writeString(wide, "hunter2", Charset.forName(encoding));
-    assertRefused("password in " + name, "--tls-cert=" + pair, "--tls-password=" + wide);
+    assertRefused("password in another encoding", "--tls-cert=" + pair, "--tls-password=" + wide);
   }
 
   @Test
