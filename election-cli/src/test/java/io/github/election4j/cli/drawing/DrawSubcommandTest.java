@@ -14,6 +14,7 @@ import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.testkit.Commands;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,9 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The election draw subcommand")
 class DrawSubcommandTest {
@@ -113,18 +117,37 @@ class DrawSubcommandTest {
   }
 
   @Test
-  @DisplayName(
-      "election draw warns about an empty file among several files, and refuses a file in UTF-16")
+  @DisplayName("election draw warns about an empty file among several files")
   void unreadFile() throws Exception {
     String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     Path good = write("a.log", line);
     Path other = write("b.log", "");
     assertEquals(0, run(good.toString(), other.toString()));
     assertWording("draw: empty file", text(messages));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "UTF-16BE"})
+  @DisplayName(
+      "election draw advises UTF-8 for a log in UTF-16, and fails unless another log has events")
+  void wideLog(String encoding) throws Exception {
+    String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
+    Path wide = Files.writeString(folder.resolve("b.log"), line, Charset.forName(encoding));
+    assertEquals(1, run(wide.toString()));
+    assertWording("draw: UTF-16", text(messages).lines().findFirst().orElseThrow());
     messages.reset();
-    Files.writeString(other, line, StandardCharsets.UTF_16LE);
-    assertEquals(1, run(good.toString(), other.toString()));
-    assertWording("draw: UTF-16", text(messages));
+    assertEquals(0, run(write("a.log", line).toString(), wide.toString()));
+    assertWording("draw: UTF-16 among several", text(messages).lines().findFirst().orElseThrow());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8, '\uFEFF'", "ISO-8859-1, Köln"})
+  @DisplayName("election draw finds an event after a byte-order mark or a prefix in Latin-1")
+  void readableLog(String encoding, String prefix) throws Exception {
+    String line = prefix + new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
+    Path log = Files.writeString(folder.resolve("a.log"), line, Charset.forName(encoding));
+    assertEquals(0, run(log.toString()));
+    assertEquals("", text(messages));
   }
 
   @Test
