@@ -34,14 +34,11 @@ final class GroupsFile {
   private static final Pattern FOREIGN_COMMENT =
       Pattern.compile("(?:^|[\\s\\p{Z}])(?:;|//|/\\*|!|--|REM(?:\\s|$))");
 
-  private static final Pattern LIST = Pattern.compile("[\\[{]|[-*]\\s|---|\\w++:\\s|groups:$");
-
   private static final Pattern HEADER =
       Pattern.compile("(?i)(?:group|shard|cluster|election|partition|tenant)?[-_]?(?:name|id)?s?");
 
-  private static final Pattern DIGITS = Pattern.compile("[0-9]+");
-
-  private static final String QUOTES = "\"'\u2018\u2019\u201a\u201b\u201c\u201d\u201e\u201f";
+  /** Spreadsheets put a cell in quotes. */
+  private static final Pattern QUOTED = Pattern.compile("^[\"'](.*)[\"']$");
 
   /** A line of the file, with any comment removed. */
   private record Row(int number, String text, List<String> cells) {
@@ -98,7 +95,7 @@ final class GroupsFile {
       String text = comment.find() ? WrittenText.strip(line.substring(0, comment.start())) : line;
       List<String> cells = new ArrayList<>();
       for (String cell : text.split(SEPARATOR, -1)) {
-        String name = unquote(WrittenText.strip(cell));
+        String name = WrittenText.strip(QUOTED.matcher(WrittenText.strip(cell)).replaceFirst("$1"));
         if (!name.isEmpty()) {
           cells.add(name);
         }
@@ -108,14 +105,6 @@ final class GroupsFile {
       }
     }
     return rows;
-  }
-
-  private static String unquote(String cell) {
-    boolean quoted =
-        cell.length() > 1
-            && QUOTES.indexOf(cell.charAt(0)) >= 0
-            && QUOTES.indexOf(cell.charAt(cell.length() - 1)) >= 0;
-    return quoted ? WrittenText.strip(cell.substring(1, cell.length() - 1)) : cell;
   }
 
   /**
@@ -135,14 +124,11 @@ final class GroupsFile {
   private static void check(Row row, boolean inList) {
     String text = row.text();
     List<String> cells = row.cells();
-    if (LIST.matcher(text).lookingAt()) {
-      throw refusal(text, "a name alone on each line, not YAML, JSON or a list with bullets");
-    }
     if (FOREIGN_COMMENT.matcher(text).find()) {
       throw refusal(text, "only a group name; a comment must begin with #");
     }
     checkName(cells.getFirst());
-    if (cells.size() > 1 && !inList && !differInNumbersOnly(cells)) {
+    if (cells.size() > 1 && !inList) {
       throw new IllegalArgumentException(
           "%s has a second column, %s; expected %s, without a header or other columns; if all columns are group names, put each name on its own line"
               .formatted(quote(text), quote(cells.get(1)), EXPECTED));
@@ -157,32 +143,11 @@ final class GroupsFile {
     try {
       PropertyValues.name(cell);
     } catch (IllegalArgumentException noName) {
-      throw refusal(cell, describeName(cell) + noName.getMessage());
+      throw refusal(cell, EXPECTED + ": " + noName.getMessage());
     }
     if (cell.endsWith(":")) {
       throw refusal(cell, "a name that does not end with a colon, or a # before a title");
     }
-  }
-
-  private static String describeName(String cell) {
-    if (cell.contains("#")) {
-      return "a space before a comment, and no # in a name, which has ";
-    }
-    return cell.contains(" ") ? "one name on a line, with no second column or space: " : "";
-  }
-
-  /**
-   * Returns whether the cells differ only in their numbers, like shard-1 and shard-2. Such cells
-   * are always read as group names, never as the columns of a table.
-   */
-  private static boolean differInNumbersOnly(List<String> cells) {
-    String form = form(cells.getFirst());
-    return form.chars().anyMatch(Character::isLetter)
-        && cells.stream().allMatch(cell -> form(cell).equals(form));
-  }
-
-  private static String form(String name) {
-    return DIGITS.matcher(name).replaceAll("0");
   }
 
   private static IllegalArgumentException refusal(String found, String expected) {
