@@ -70,6 +70,7 @@ class GoldenTest {
       status --member a=h:1 --member a=h:2
       status --member a=h:1 --group -
       status --member a=h:1 --transport pigeon
+      election status --replicas h:1,h:1
       ELECTION_GROUP=- election status --member a=h:1
       ELECTION_MEMBERS=a election status
       ELECTION_MEMBERS=a=h:1,b=h:2 election health

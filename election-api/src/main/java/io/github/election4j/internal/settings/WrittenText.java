@@ -59,8 +59,11 @@ public final class WrittenText {
   /**
    * Returns an error if a comment follows the value, or if a value that should be a path is not a
    * single path. The caller must first remove any escaped characters from {@code value}.
+   *
+   * @param orEscape appended to an error that escaping a character would mend; empty if the source
+   *     of the value has no escapes
    */
-  public static Optional<String> commentRule(String value, boolean isPath) {
+  public static Optional<String> commentRule(String value, boolean isPath, String orEscape) {
     if (isPath && value.contains("-----BEGIN")) {
       return Optional.of("expected the path of a file, not its content");
     }
@@ -68,10 +71,11 @@ public final class WrittenText {
     if (comment.find()) {
       return Optional.of(
           "put a comment on its own line"
-              + (comment.group().equals("#") ? "" : " that begins with #"));
+              + (comment.group().equals("#") ? "" : " that begins with #")
+              + orEscape);
     }
     if (isPath && (value.contains(";") || value.endsWith(","))) {
-      return Optional.of("expected one path; put a comment on its own line");
+      return Optional.of("expected one path; put a comment on its own line" + orEscape);
     }
     return Optional.empty();
   }

@@ -49,6 +49,7 @@ class NoAnswerTest {
     Client.NoAnswer wrapped = Client.NoAnswer.of(new IOException("no call", failure), false);
     assertTrue(wrapped.sentence().contains("no call; "), wrapped.sentence());
     assertTrue(wrapped.sentence().contains(remedy), wrapped.sentence());
+    assertEquals(entry.equals("other group"), wrapped.isOfOtherGroup());
   }
 
   @Test

@@ -299,8 +299,7 @@ class VoterCheckTest {
   void verdictAgreesWithTable() {
     MemberAnswer gone =
         MemberAnswer.unreachable(
-            Member.of("d", "h:d"),
-            new Client.NoAnswer("connection refused", Optional.empty(), false));
+            Member.of("d", "h:d"), new Client.NoAnswer("connection refused", Optional.empty()));
     ClusterReport report =
         new ClusterReport("default", List.of(flagged(a, StatusFlag.WORK_FAILING), b, c, gone));
 

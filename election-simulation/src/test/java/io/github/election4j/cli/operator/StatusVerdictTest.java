@@ -240,7 +240,7 @@ class StatusVerdictTest {
       VirtualMember member = cluster.member(asked.id());
       if (!member.isRunning()) {
         return MemberAnswer.unreachable(
-            asked, new Client.NoAnswer("connection refused", Optional.empty(), false));
+            asked, new Client.NoAnswer("connection refused", Optional.empty()));
       }
       StatusQueries queries = member.queries();
       boolean isLocal = local.contains(asked.id());
