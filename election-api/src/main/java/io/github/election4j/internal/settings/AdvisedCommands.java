@@ -8,6 +8,8 @@ import io.github.election4j.Member;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PlainText;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Builds the {@code election members} commands that messages of the library and of the command
@@ -29,17 +31,42 @@ public record AdvisedCommands(String group) {
    */
   private static final String LEADER = " --member LEADER=HOST:PORT";
 
+  private static final String NOTE_FOR_MANY =
+      " (list only the affected groups in FILE; their priorities are spread again, so repeat any"
+          + " --priority that you chose)";
+
   /**
-   * Returns one group's {@code text} for a line that stands for several groups. A command in the
-   * text would repair only one of the groups, so the text ends before the clause of its first
-   * command, and refers to the report of all groups. The text must state its problem, and any
-   * remedy that the report lacks, in an earlier clause. A text without a command is unchanged.
+   * The syntax of one group's command. The two captures are what the command for many groups keeps,
+   * which includes {@code --priority 0}. See {@link #stored}.
    */
-  public static String withoutCommands(String text) {
-    int command = text.indexOf(LEADER);
-    int clause = Math.max(text.lastIndexOf(". ", command), text.lastIndexOf("; ", command));
-    String pointer = "; for advice on all groups, see election status --all --groups FILE";
-    return clause < 0 ? text : text.substring(0, clause) + pointer;
+  private static final Pattern SYNTAX =
+      Pattern.compile(
+          "(election members (?:add|replace|move|set) .+?)(?: --priority [1-9]\\d*)?((?:"
+              + " --observer)?)(?: --group \\S+)?"
+              + LEADER);
+
+  /**
+   * Returns the {@code text} of {@code group} for a line that stands for several groups. Only the
+   * options of its commands change, and no sentence. This method is for text that arrives complete,
+   * as a member's diagnosis does; other code builds its text with {@link #MANY_GROUPS}.
+   *
+   * @param alike whether the texts of all those groups have equal {@link #changesIn changes}. If
+   *     not, a command for all groups would give some of them another group's role or address
+   */
+  public static String forManyGroups(String text, String group, boolean alike) {
+    Matcher command = SYNTAX.matcher(text);
+    if (!command.find()) {
+      return text;
+    }
+    return alike
+        ? command.replaceAll("$1$2" + MANY_GROUPS.groupOption() + LEADER) + NOTE_FOR_MANY
+        : text
+            + " (this repairs only group '%s'; each group needs its own command)".formatted(group);
+  }
+
+  /** Returns the commands in one group's {@code text}, without what differs from group to group. */
+  public static List<String> changesIn(String text) {
+    return SYNTAX.matcher(text).results().map(found -> found.group(1) + found.group(2)).toList();
   }
 
   /** Returns the command that adds {@code member}, or gives an existing member that role. */
@@ -82,10 +109,11 @@ public record AdvisedCommands(String group) {
   }
 
   private String members(String words) {
-    String command = "election members " + words + groupOption() + LEADER;
-    return group.isEmpty()
-        ? command + " (list only the affected groups in FILE; their priorities are spread again)"
-        : command;
+    return "election members "
+        + words
+        + groupOption()
+        + LEADER
+        + (group.isEmpty() ? NOTE_FOR_MANY : "");
   }
 
   public String groupOption() {

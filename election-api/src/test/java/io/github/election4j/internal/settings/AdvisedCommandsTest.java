@@ -5,6 +5,7 @@
 package io.github.election4j.internal.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.github.election4j.Member;
 import io.github.election4j.wire.ConfigurationMember;
@@ -56,19 +57,57 @@ class AdvisedCommandsTest {
   }
 
   @Test
-  @DisplayName("For several groups, one group's text ends before the clause of its first command")
-  void withoutCommands() {
-    String pointer = "for advice on all groups, see election status --all --groups FILE";
-    String two = "It waits. It has moved. Run '%s'. Or run: %s";
-    String plainText = "It is not a voter; see election members list";
+  @DisplayName("One group's command becomes the command that is built for many groups")
+  void forManyGroups() {
+    AdvisedCommands many = AdvisedCommands.MANY_GROUPS;
+    Member v6 = Member.of("w", "[::1]:1").withPriority(10);
+    for (AdvisedCommands one : List.of(plain, orders)) {
+      for (Member member : List.of(W, v6, v6.asObserver(), W.withPriority(0).asObserver())) {
+        assertEquals(many.add(many.stored(member)), forAlike(one.add(member)));
+        assertEquals(many.replace(member), forAlike(one.replace(member)));
+        assertEquals(many.move(member), forAlike(one.move(member)));
+      }
+      assertEquals(many.set(List.of(v6)), forAlike(one.set(List.of(v6))));
+    }
+  }
+
+  @Test
+  @DisplayName("For many groups, each command of a text is changed, and its sentences are kept")
+  void keepsSentences() {
+    String two = "See election members list. If it has moved, run '%s'. Or run: %s";
+    String move = "election members move w=h:1 --groups FILE" + LEADER;
+    String plainText = "It is not a voter; see election members list --group orders";
 
     assertEquals(
-        "It waits. It has moved; " + pointer,
-        AdvisedCommands.withoutCommands(two.formatted(orders.move(W), orders.add(W))));
+        two.formatted(move, AdvisedCommands.MANY_GROUPS.add(W)),
+        forAlike(two.formatted(orders.move(W), orders.add(W))));
+    assertEquals(plainText, forAlike(plainText));
+  }
+
+  private static String forAlike(String text) {
+    return AdvisedCommands.forManyGroups(text, "orders", true);
+  }
+
+  @Test
+  @DisplayName(
+      "For groups that need different commands, a text keeps its command and names its group")
+  void differentGroups() {
     assertEquals(
-        "It waits. It has no vote; " + pointer,
-        AdvisedCommands.withoutCommands("It waits. It has no vote; run: " + plain.replace(W)));
-    assertEquals(plainText, AdvisedCommands.withoutCommands(plainText));
+        orders.add(W) + " (this repairs only group 'orders'; each group needs its own command)",
+        AdvisedCommands.forManyGroups(orders.add(W), "orders", false));
+    assertEquals("It waits.", AdvisedCommands.forManyGroups("It waits.", "orders", false));
+  }
+
+  @Test
+  @DisplayName("Two groups' commands are the same change if only the group and the rank differ")
+  void changes() {
+    List<String> change = AdvisedCommands.changesIn(plain.add(W));
+
+    assertEquals(change, AdvisedCommands.changesIn("Run: " + orders.add(W.withPriority(3))));
+    assertNotEquals(change, AdvisedCommands.changesIn(orders.add(W.withPriority(0))));
+    assertNotEquals(change, AdvisedCommands.changesIn(orders.add(W.asObserver())));
+    assertNotEquals(change, AdvisedCommands.changesIn(orders.replace(W)));
+    assertNotEquals(change, AdvisedCommands.changesIn(orders.add(Member.of("w", "h:2"))));
   }
 
   @Test
@@ -78,7 +117,8 @@ class AdvisedCommandsTest {
     String rest =
         " --groups FILE"
             + LEADER
-            + " (list only the affected groups in FILE; their priorities are spread again)";
+            + " (list only the affected groups in FILE; their priorities are spread again, so"
+            + " repeat any --priority that you chose)";
 
     assertEquals(
         "election members add w=h:1 --priority 5 --observer" + rest,

@@ -99,9 +99,13 @@ class SeparateMachinesTest {
 
   /** Starts a group in which only {@code leader} may lead. */
   private void bootstrap(String group, Member leader, Member... others) {
-    List<Member> members =
+    bootstrap(
+        group,
         Stream.concat(Stream.of(leader), Stream.of(others).map(other -> other.withPriority(0)))
-            .toList();
+            .toList());
+  }
+
+  private void bootstrap(String group, List<Member> members) {
     List<ElectionBuilder> builders = new ArrayList<>();
     for (Member member : members) {
       builders.add(
@@ -117,7 +121,7 @@ class SeparateMachinesTest {
     running.addAll(started);
     groups.add(group);
     Await.until(
-        "all follow " + leader.id(),
+        "all follow a leader",
         () -> started.stream().allMatch(one -> one.leader().isPresent() && one.health().ready()));
   }
 
@@ -206,7 +210,7 @@ class SeparateMachinesTest {
   }
 
   @Test
-  @DisplayName("The summary of a failure in several groups advises no command of one group")
+  @DisplayName("The summary of a failure in several groups advises the command for many groups")
   void failureSummary() {
     bootstrap("eu", A, B, C.asObserver());
     assertEquals(1, replace(C, D, Await.TIMEOUT));
@@ -215,7 +219,22 @@ class SeparateMachinesTest {
     bootstrap("us", A, B, C.asObserver());
     assertEquals(1, replace(C, D, Await.TIMEOUT));
 
-    assertFalse(printed().contains("members add"), this::printed);
     assertWording("members: a failure in several groups", printed());
+
+    bootstrap("asia", B, A, C.asObserver());
+    assertEquals(1, replace(C, D, Await.TIMEOUT));
+    assertFalse(printed().contains("--group "), this::printed);
+  }
+
+  @Test
+  @DisplayName("Groups in which a member has different roles get different commands, without ranks")
+  void failureSummaryByRole() {
+    bootstrap("eu", A, B, C.asObserver());
+    bootstrap("us", List.of(A, B.withPriority(0), C.withPriority(2).asObserver()));
+    bootstrap("asia", List.of(A, B.withPriority(0), C.withPriority(3).asObserver()));
+
+    assertEquals(1, replace(C, D, Await.TIMEOUT));
+
+    assertWording("members: a failure in groups with different roles", printed());
   }
 }

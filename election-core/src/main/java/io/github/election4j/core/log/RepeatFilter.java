@@ -50,8 +50,24 @@ final class RepeatFilter {
     COUNT_AS_REPEAT
   }
 
-  /** The first line of a burst, and how many lines of other groups have followed. */
-  private record Burst(LogLine first, long others, long firstNanos, long latestNanos) {
+  /**
+   * The first line of a burst, and how many lines of other groups have followed.
+   *
+   * @param alike whether all lines are known to advise the same change of members
+   */
+  private record Burst(
+      LogLine first, long others, boolean alike, long firstNanos, long latestNanos) {
+
+    Burst with(LogLine line, long nowNanos) {
+      // Only a warning's text may be computed on the calling thread.
+      boolean same =
+          alike && line.level() == Level.WARNING && changesIn(line).equals(changesIn(first));
+      return new Burst(first, others + 1, same, firstNanos, nowNanos);
+    }
+
+    private static List<String> changesIn(LogLine line) {
+      return AdvisedCommands.changesIn(line.text().get());
+    }
 
     boolean isOver(long nowNanos) {
       return nowNanos - latestNanos >= QUIET_NANOS || nowNanos - firstNanos >= PERIOD_NANOS;
@@ -62,7 +78,10 @@ final class RepeatFilter {
           new Source(Source.UNKNOWN, first.source().member(), Source.NO_TERM),
           () ->
               "%d more in other groups (listed at DEBUG), like: %s"
-                  .formatted(others, AdvisedCommands.withoutCommands(first.text().get())));
+                  .formatted(
+                      others,
+                      AdvisedCommands.forManyGroups(
+                          first.text().get(), first.source().group(), alike)));
     }
   }
 
@@ -136,12 +155,11 @@ final class RepeatFilter {
       if (burst.isPresent()
           && line.cause().isEmpty()
           && !burst.get().first().source().group().equals(line.source().group())) {
-        Burst before = burst.get();
-        Burst longer =
-            new Burst(before.first(), before.others() + 1, before.firstNanos(), nowNanos);
+        Burst longer = burst.get().with(line, nowNanos);
         return new Topic(Optional.of(longer), warnings, Decision.COUNT_AS_OTHER_GROUP);
       }
-      Optional<Burst> next = counting ? burst : Optional.of(new Burst(line, 0, nowNanos, nowNanos));
+      Optional<Burst> next =
+          counting ? burst : Optional.of(new Burst(line, 0, true, nowNanos, nowNanos));
       if (line.level() != Level.WARNING) {
         return new Topic(next, warnings, Decision.WRITE);
       }

@@ -68,17 +68,29 @@ class RepeatFilterTest {
   }
 
   @Test
-  @DisplayName("The count of other groups does not repeat the first group's command")
-  void commandOfOneGroup() {
-    for (String group : List.of("eu", "us")) {
-      String add = new AdvisedCommands(group).add(Member.of("d", "h:1"));
-      warning("t", group, "It waits to join. Run: " + add, 0);
+  @DisplayName("The count of other groups advises the command for many groups, without a rank")
+  void commandForManyGroups() {
+    Member d = Member.of("d", "h:1");
+    assertEquals("Run: " + AdvisedCommands.MANY_GROUPS.add(d), adviceOfCount(2, 3, 1));
+    assertEquals("Run: " + AdvisedCommands.MANY_GROUPS.add(d.withPriority(0)), adviceOfCount(0, 0));
+  }
+
+  @Test
+  @DisplayName("The count of other groups advises no command that would let a witness lead")
+  void witnessOfOneGroup() {
+    String advice = adviceOfCount(1, 0, 1);
+
+    assertTrue(advice.contains(" --group g0 ") && advice.contains("only group 'g0'"), advice);
+    assertFalse(advice.contains("--groups"), advice);
+  }
+
+  /** Warns in one group for each priority, and returns the text that the count quotes. */
+  private String adviceOfCount(int... priorities) {
+    for (int group = 0; group < priorities.length; group++) {
+      Member d = Member.of("d", "h:1").withPriority(priorities[group]);
+      warning("t", "g" + group, "Run: " + new AdvisedCommands("g" + group).add(d), 0);
     }
-
-    String count = counts(QUIET_NANOS).getFirst();
-
-    assertTrue(count.contains("It waits to join") && count.contains("status --all"), count);
-    assertFalse(count.contains("election members"), count);
+    return filter.drain(0, true).getFirst().text().get().split("like: ", 2)[1];
   }
 
   @Test

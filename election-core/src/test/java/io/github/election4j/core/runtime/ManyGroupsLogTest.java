@@ -70,14 +70,14 @@ class ManyGroupsLogTest {
   @Test
   @DisplayName(
       "A witness that syncMembers lets lead in many groups warns in a few lines, and their count"
-          + " advises no command of one group")
+          + " advises no common command if its addresses differ")
   void promotedWitness() throws Exception {
     List<String> lines = linesUntilCount("was started with priority 0");
 
     assertTrue(lines.size() < GROUPS / 10, lines::toString);
     assertTrue(lines.getFirst().contains(" --priority 0 --group g"), lines::toString);
-    assertTrue(lines.getLast().contains("status --all"), lines::toString);
-    assertFalse(lines.getLast().contains("members add"), lines::toString);
+    assertTrue(lines.getLast().contains("each group needs its own command"), lines::toString);
+    assertFalse(lines.getLast().contains("--groups"), lines::toString);
   }
 
   /**
