@@ -50,7 +50,7 @@ public final class Replication {
   private long held;
 
   private boolean isCaughtUp;
-  private Probe probe = new Probe(0);
+  private Probe probe = new Probe();
   private long sweptNanos;
   private OptionalLong startNanos = OptionalLong.empty();
 
@@ -102,7 +102,7 @@ public final class Replication {
 
   /** Asks the leader again how far its records go. {@link #isConfirmed} gives the result. */
   public void askLeader() {
-    probe = new Probe(term);
+    probe = new Probe();
   }
 
   /**
@@ -128,7 +128,7 @@ public final class Replication {
       term = members.term();
       held = 0;
       isCaughtUp = false;
-      probe = new Probe(term);
+      probe = new Probe();
       endLeadership();
       sweptNanos = nowNanos - SWEEP_NANOS;
     }
@@ -255,17 +255,12 @@ public final class Replication {
    * Asks the leader of one term to replicate the records, because a leader sends none until they
    * are needed.
    */
-  private final class Probe implements RecordCall.Receiver {
+  private static final class Probe implements RecordCall.Receiver {
 
-    private final long leaderTerm;
     private boolean inFlight;
     private boolean answered;
     private long position = Long.MAX_VALUE;
     private OptionalLong failedNanos = OptionalLong.empty();
-
-    Probe(long leaderTerm) {
-      this.leaderTerm = leaderTerm;
-    }
 
     @Override
     public void onReply(RecordMessage reply, long nowNanos) {
