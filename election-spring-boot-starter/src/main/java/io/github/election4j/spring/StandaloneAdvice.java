@@ -9,7 +9,6 @@ import io.github.election4j.internal.adapter.HostedMember;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,22 +20,22 @@ import java.util.stream.Stream;
  */
 final class StandaloneAdvice {
   private static final String TEXT =
-      " To run a single copy, on a laptop or in tests, set election.standalone=true.";
-
-  private static final Pattern WAITS_FOR_OTHERS =
-      Pattern.compile("Waiting for \\d+ of \\d+ replicas to start");
+      "To run a single copy, on a laptop or in tests, set election.standalone=true.";
 
   /**
    * An address whose host needs no name service, which could block or give another answer later.
    */
   private static final Pattern LITERAL = Pattern.compile("(localhost|[\\d.]+|\\[.+]):\\d+");
 
-  private final boolean isLocal;
-  private volatile BooleanSupplier isAlone = () -> false;
+  private StandaloneAdvice() {}
 
   /** {@code replicas} is the value of {@code election.replicas}, or empty. */
-  StandaloneAdvice(String replicas) {
-    isLocal = Stream.of(replicas.strip().split("[,\\s]+")).allMatch(StandaloneAdvice::isLocal);
+  static Election addTo(Election election, String replicas) {
+    if (election instanceof HostedMember member
+        && Stream.of(replicas.strip().split("[,\\s]+")).allMatch(StandaloneAdvice::isLocal)) {
+      member.setAdviceIfAlone(TEXT);
+    }
+    return election;
   }
 
   private static boolean isLocal(String address) {
@@ -50,16 +49,5 @@ final class StandaloneAdvice {
 
   private static boolean isLocal(InetAddress host) throws IOException {
     return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
-  }
-
-  Election follow(Election election) {
-    isAlone = () -> election instanceof HostedMember member && member.isAlone();
-    return election;
-  }
-
-  String addTo(String message) {
-    return isLocal && WAITS_FOR_OTHERS.matcher(message).lookingAt() && isAlone.getAsBoolean()
-        ? message + TEXT
-        : message;
   }
 }

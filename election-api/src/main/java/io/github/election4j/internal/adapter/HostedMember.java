@@ -19,6 +19,9 @@ public interface HostedMember {
    */
   void setReachable(boolean reachable);
 
-  /** Whether this member is a replica that no other replica has ever called or answered. */
-  boolean isAlone();
+  /**
+   * Sets a sentence that a replica adds to its log and its health while it waits for other replicas
+   * to start, until any other replica has called or answered it.
+   */
+  void setAdviceIfAlone(String advice);
 }

@@ -66,9 +66,10 @@ public final class PeerTroubles {
     };
   }
 
-  /** Why a call has failed, in a few words for a message. */
-  public static String describe(IOException failure) {
-    return trouble(failure).detail();
+  /** Why a call to a replica has failed. */
+  public static Silence silenceOf(Member peer, IOException failure) {
+    Trouble trouble = trouble(failure);
+    return new Silence(peer.address(), trouble.detail(), trouble.kind() == Kind.REFUSED);
   }
 
   /** The same trouble between replicas, where no operator attaches disks or adds members. */
@@ -120,17 +121,16 @@ public final class PeerTroubles {
    * ConnectException}.
    */
   private static Trouble trouble(IOException failure) {
-    return Stream.<Throwable>iterate(failure, cause -> cause != null, Throwable::getCause)
-        .limit(MAX_CAUSE_DEPTH)
+    return causes(failure)
         .flatMap(cause -> kind(cause).stream())
         // A client may close its socket at a timeout, which must not hide that timeout.
         .reduce((outer, inner) -> inner == Kind.OTHER && outer != Kind.REFUSED ? outer : inner)
-        .map(kind -> new Trouble(kind, detail(kind, reason(failure))))
+        .map(kind -> new Trouble(kind, detail(kind, failure)))
         .orElseGet(() -> new Trouble(Kind.OTHER, reason(failure)));
   }
 
   /** Follows a colon in messages, so it begins in lower case unless it begins with a name. */
-  private static String reason(IOException failure) {
+  private static String reason(Throwable failure) {
     String text = requireNonNullElse(failure.getMessage(), failure.getClass().getSimpleName());
     return CAPITALIZED_WORD.matcher(text).lookingAt()
         ? Character.toLowerCase(text.charAt(0)) + text.substring(1)
@@ -164,15 +164,26 @@ public final class PeerTroubles {
         .contains("timed out");
   }
 
+  private static Stream<Throwable> causes(Throwable failure) {
+    return Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
+        .limit(MAX_CAUSE_DEPTH);
+  }
+
   /**
-   * Gives all transports the same words. For an unknown host, the JDK's message is only the name.
+   * Gives all transports the same words. For an unknown host, the innermost exception is the JDK's,
+   * whose message begins with the name.
    */
-  private static String detail(Kind kind, String message) {
+  private static String detail(Kind kind, IOException failure) {
     return switch (kind) {
-      case REFUSED -> Silence.NOTHING_LISTENS;
+      case REFUSED -> "connection refused";
       case NO_ROUTE -> "no route to host";
-      case UNKNOWN_NAME -> message.contains("unknown host") ? message : "unknown host " + message;
-      default -> message;
+      case UNKNOWN_NAME ->
+          "unknown host "
+              + reason(
+                  causes(failure)
+                      .filter(UnknownHostException.class::isInstance)
+                      .reduce(failure, (outer, inner) -> inner));
+      default -> reason(failure);
     };
   }
 }

@@ -22,6 +22,6 @@ public interface ReplicaCondition {
   /** Whether the cluster is full, or the replica has had no leader for its bootstrap wait. */
   boolean isStalled();
 
-  /** Whether no other replica has ever called or answered this replica. */
-  boolean isAlone();
+  /** See {@code HostedMember.setAdviceIfAlone}. */
+  void setAdviceIfAlone(String advice);
 }

@@ -194,8 +194,11 @@ class PeerStatsTest {
       "The problem description for an unknown host contains 'unknown host' only once, even if the"
           + " exception message contains the same words")
   void unknownHost() {
-    for (String message : List.of("host", "unknown host host")) {
-      stats.onCallFailed(new UnknownHostException(message), 5, MAX_GAP);
+    UnknownHostException ofJdk = new UnknownHostException("host");
+    UnknownHostException wrapped = new UnknownHostException("unknown host host");
+    wrapped.initCause(ofJdk);
+    for (IOException failure : List.of(ofJdk, wrapped)) {
+      stats.onCallFailed(failure, 5, MAX_GAP);
       assertEquals(
           "unknown host host",
           PeerTroubles.of(new AdvisedCommands("default"), Member.of("a", "place-1"), MEMBER, stats)
@@ -207,11 +210,10 @@ class PeerStatsTest {
   @Test
   @DisplayName("The deepest known cause of a failure to connect decides, in the words of sockets")
   void wrappedByHttpClient() {
-    assertEquals("no route to host", PeerTroubles.describe(wrap(new NoRouteToHostException())));
-    assertEquals("connection refused", PeerTroubles.describe(wrap(new ClosedChannelException())));
+    assertEquals("no route to host", reasonOf(wrap(new NoRouteToHostException())));
+    assertEquals("connection refused", reasonOf(wrap(new ClosedChannelException())));
     assertEquals(
-        "network is unreachable",
-        PeerTroubles.describe(wrap(new SocketException("Network is unreachable"))));
+        "network is unreachable", reasonOf(wrap(new SocketException("Network is unreachable"))));
     assertEquals(
         Kind.TIMED_OUT,
         failed(
@@ -256,5 +258,9 @@ class PeerStatsTest {
         PeerTroubles.of(new AdvisedCommands("orders"), self, MEMBER, stats).orElseThrow().detail();
 
     assertTrue(detail.contains("members add w=h:1 --priority 0 --group orders "), detail);
+  }
+
+  private static String reasonOf(IOException failure) {
+    return PeerTroubles.silenceOf(Member.of("b", "place-2"), failure).reason();
   }
 }

@@ -288,8 +288,6 @@ class SilenceWarningsTest {
     }
 
     @Override
-    public boolean isAlone() {
-      return false;
-    }
+    public void setAdviceIfAlone(String advice) {}
   }
 }

@@ -14,6 +14,7 @@ import io.github.election4j.core.replicas.facts.Inquiry;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.ReportDetails;
+import io.github.election4j.core.replicas.facts.Silence;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import io.github.election4j.wire.Sender;
@@ -246,7 +247,7 @@ class OutagesTest extends PlayedReplicas {
     search(3);
     reports('b', Report.State.EMPTY, Optional.empty());
     policy.onReply(member('b'), reports.get('b').get().encode(new Sender("b.", 1, 2), 0), now);
-    policy.onInquiryFailed(member('c'), "unknown host c");
+    policy.onInquiryFailed(member('c'), new Silence("c", "unknown host c", false));
     review(without(Configuration.NONE));
 
     assertTrue(
@@ -263,7 +264,7 @@ class OutagesTest extends PlayedReplicas {
     search(20);
     assertEquals("Waiting for 1 of 2 replicas to start: b.", firstLine);
 
-    callFailure = "HTTP status 403";
+    callFailure = Optional.of("HTTP status 403");
     search(5);
 
     assertEquals(

@@ -16,6 +16,7 @@ import io.github.election4j.core.replicas.facts.Listing;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.ReportDetails;
+import io.github.election4j.core.replicas.facts.Silence;
 import io.github.election4j.internal.settings.ReplicaIds;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
@@ -53,8 +54,8 @@ abstract class PlayedReplicas {
   String progress = "";
   String firstLine = "";
 
-  /** Why the calls to an address without a report fail. */
-  String callFailure = "connection refused";
+  /** Why the calls to an address without a report fail; empty if they are refused. */
+  Optional<String> callFailure = Optional.empty();
 
   boolean stalled;
   boolean left;
@@ -234,7 +235,13 @@ abstract class PlayedReplicas {
                         ask.peer(),
                         report.get().encode(new Sender(ask.peer().id(), 1, -letter), 0),
                         now + 1),
-                () -> policy.onInquiryFailed(ask.peer(), callFailure));
+                () ->
+                    policy.onInquiryFailed(
+                        ask.peer(),
+                        new Silence(
+                            ask.peer().address(),
+                            callFailure.orElse("connection refused"),
+                            callFailure.isEmpty())));
       }
     }
   }

@@ -6,6 +6,7 @@ package io.github.election4j.core.replicas.explain;
 
 import io.github.election4j.core.replicas.discovery.ListRules;
 import io.github.election4j.core.replicas.facts.AddressBook;
+import io.github.election4j.core.replicas.facts.Contact;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.replicas.facts.Silence;
 import io.github.election4j.core.replicas.facts.Times;
@@ -117,7 +118,7 @@ public final class OutageRisks {
   private Optional<Risk> silentAddresses(long nowNanos) {
     long forNanos = Math.max(Times.MIN_ADDRESS_SILENCE, settings.times().bootstrapWaitNanos());
     List<Silence> silent =
-        Silence.among(
+        Contact.silences(
             book.others()
                 .filter(
                     each ->

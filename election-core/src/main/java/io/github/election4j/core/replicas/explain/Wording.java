@@ -56,7 +56,8 @@ public final class Wording {
 
   public Explanation of(Waits.Wait wait) {
     return switch (wait) {
-      case Waits.ForVoters voters -> waitingFor(voters.silent(), voters.members(), "reply");
+      case Waits.ForVoters voters ->
+          waitingFor(voters.silent(), voters.members(), /* mayStart= */ false);
       case Waits.ForLookup lookup ->
           waiting("for a successful lookup of %s: %s".formatted(list, of(lookup.failure())));
       case Waits.ForBootstrap bootstrap ->
@@ -107,7 +108,7 @@ public final class Wording {
               "until the replica list has %d addresses, as minimumFounders requires; it has %d"
                   .formatted(settings.minimumFounders(), few.size()));
       case BootstrapDecision.Silent silent ->
-          waitingFor(silent.addresses(), silent.total(), "start");
+          waitingFor(silent.addresses(), silent.total(), /* mayStart= */ true);
       case BootstrapDecision.JustOmitted at ->
           waiting(
               "until %s has been absent from the replica list for %s s"
@@ -171,22 +172,22 @@ public final class Wording {
     String summary =
         "%s The bootstrap delay ends within %s s."
             .formatted(obstacle.summary(), seconds(Math.min(roundedNanos, waitNanos)));
-    return new Explanation(summary, obstacle.cause(), obstacle.details())
+    return new Explanation(summary, obstacle.cause(), obstacle.details(), obstacle.awaitsStarts())
         .withMoreDetails(remedies.forLongWait());
   }
 
-  private Explanation waitingFor(List<Silence> silent, int total, String verb) {
-    List<Silence> failing =
-        silent.stream().filter(each -> !each.reason().equals(Silence.NOTHING_LISTENS)).toList();
+  private Explanation waitingFor(List<Silence> silent, int total, boolean mayStart) {
+    List<Silence> failing = silent.stream().filter(each -> !each.isRefused()).toList();
     return new Explanation(
         "Waiting for %d of %d replicas to %s: %s."
             .formatted(
                 silent.size(),
                 total,
-                failing.isEmpty() ? verb : "reply",
+                failing.isEmpty() && mayStart ? "start" : "reply",
                 join(silent, Silence::address)),
         failing.isEmpty() ? "" : noReplyFrom(failing),
-        noReplyFrom(silent) + " If this persists, check the firewall, " + remedies.forSilence());
+        noReplyFrom(silent) + " If this persists, check the firewall, " + remedies.forSilence(),
+        failing.isEmpty() && mayStart);
   }
 
   private static String noReplyFrom(List<Silence> silent) {
@@ -285,7 +286,7 @@ public final class Wording {
       case Risk.SilentAddresses silent ->
           new Caution(
               Caution.Kind.SILENT_ADDRESS,
-              waitingFor(silent.addresses(), silent.listSize(), "start")
+              waitingFor(silent.addresses(), silent.listSize(), /* mayStart= */ true)
                   .withMoreDetails(
                       "Until then, no new cluster can be bootstrapped if this one loses its"
                           + " majority."));

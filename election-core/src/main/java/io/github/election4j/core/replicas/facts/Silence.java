@@ -4,19 +4,10 @@
  */
 package io.github.election4j.core.replicas.facts;
 
-import java.util.List;
-import java.util.stream.Stream;
 
-/** An address that does not answer, and why the latest call to it has failed. */
-public record Silence(String address, String reason) {
-  /** The only reason that a replica which has not started yet always explains. */
-  public static final String NOTHING_LISTENS = "connection refused";
-
-  /** Those of some addresses that are silent now. */
-  public static List<Silence> among(Stream<Contact> contacts, long nowNanos) {
-    return contacts
-        .flatMap(
-            each -> each.silence(nowNanos).map(why -> new Silence(each.address(), why)).stream())
-        .toList();
-  }
-}
+/**
+ * An address that does not answer, and why the latest call to it has failed.
+ *
+ * @param isRefused whether nothing listens there, which a replica that has not started yet explains
+ */
+public record Silence(String address, String reason, boolean isRefused) {}
