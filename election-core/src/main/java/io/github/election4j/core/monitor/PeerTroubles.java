@@ -169,21 +169,25 @@ public final class PeerTroubles {
         .limit(MAX_CAUSE_DEPTH);
   }
 
-  /**
-   * Gives all transports the same words. For an unknown host, the innermost exception is the JDK's,
-   * whose message begins with the name.
-   */
+  /** Gives all transports the same words. */
   private static String detail(Kind kind, IOException failure) {
     return switch (kind) {
       case REFUSED -> "connection refused";
       case NO_ROUTE -> "no route to host";
-      case UNKNOWN_NAME ->
-          "unknown host "
-              + reason(
-                  causes(failure)
-                      .filter(UnknownHostException.class::isInstance)
-                      .reduce(failure, (outer, inner) -> inner));
+      case UNKNOWN_NAME -> "unknown host " + unknownName(failure);
       default -> reason(failure);
     };
+  }
+
+  /**
+   * Returns the host name, which begins the message of the JDK's innermost exception. The JDK adds
+   * the resolver's error only to an uncached failure, so the whole message would keep changing.
+   */
+  private static String unknownName(IOException failure) {
+    Throwable innermost =
+        causes(failure)
+            .filter(UnknownHostException.class::isInstance)
+            .reduce(failure, (outer, inner) -> inner);
+    return reason(innermost).replaceFirst(": .*", "");
   }
 }

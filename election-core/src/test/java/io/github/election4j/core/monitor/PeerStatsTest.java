@@ -194,7 +194,7 @@ class PeerStatsTest {
       "The problem description for an unknown host contains 'unknown host' only once, even if the"
           + " exception message contains the same words")
   void unknownHost() {
-    UnknownHostException ofJdk = new UnknownHostException("host");
+    UnknownHostException ofJdk = new UnknownHostException("host: Name or service not known");
     UnknownHostException wrapped = new UnknownHostException("unknown host host");
     wrapped.initCause(ofJdk);
     for (IOException failure : List.of(ofJdk, wrapped)) {
