@@ -117,16 +117,17 @@ public final class JobNames {
    * Implements {@code Election.jobs}. Returns the jobs that this member has scheduled, and any
    * other jobs for which this member holds a record. If the leader has not scheduled one of this
    * member's jobs, the result contains the next tick according to this member's schedule, so the
-   * job eventually appears as overdue.
+   * job eventually appears as overdue, unless {@code arePastTicksDone}, as by the imaginary leader
+   * of a {@code ManualElection}.
    */
-  public List<JobStatus> list(RecordStore store, Now now) {
+  public List<JobStatus> list(RecordStore store, Now now, boolean arePastTicksDone) {
     Map<String, JobStatus> jobs = new TreeMap<>();
     store
         .all(now.wall())
         .filter(record -> !record.isClosed())
         .forEach(record -> jobs.put(record.name(), record));
     for (JobState job : names.values()) {
-      Instant since = job.added(now);
+      Instant since = arePastTicksDone ? now.wall() : job.added(now);
       Optional<JobRecord> known = store.find(job.name);
       JobRecord record =
           known.orElseGet(() -> JobRecord.of(job.name, job.description, since, Optional.empty()));

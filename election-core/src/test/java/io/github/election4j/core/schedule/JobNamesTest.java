@@ -109,7 +109,10 @@ class JobNamesTest {
     Now later = new Now(25_000_000_000L, Instant.ofEpochSecond(25));
 
     assertEquals(
-        Optional.of(Instant.ofEpochSecond(10)), own.list(store, later).getFirst().nextTick());
+        Optional.of(Instant.ofEpochSecond(10)),
+        own.list(store, later, false).getFirst().nextTick());
+    assertTrue(
+        own.list(store, later, true).getFirst().nextTick().orElseThrow().isAfter(later.wall()));
   }
 
   @Test
@@ -127,7 +130,7 @@ class JobNamesTest {
     assertFalse(logged.getFirst().kind().isWarning());
     assertTrue(logged.getFirst().text().startsWith("Job 'launch' has no further tick"));
     RecordStore store = new RecordStore(names::contains, RecordCodec.MAX_RECORDS_BYTES);
-    assertEquals(Optional.empty(), names.list(store, later).getFirst().nextTick());
+    assertEquals(Optional.empty(), names.list(store, later, false).getFirst().nextTick());
   }
 
   @Test
@@ -149,7 +152,7 @@ class JobNamesTest {
     assertTrue(own.size() == 2 && own.contains("b") && !own.contains("c"));
     assertEquals(
         List.of(30L, 30L),
-        own.list(new RecordStore(name -> true, 1_000), start).stream()
+        own.list(new RecordStore(name -> true, 1_000), start, false).stream()
             .map(each -> each.nextTick().orElseThrow().getEpochSecond())
             .toList());
   }
@@ -187,6 +190,6 @@ class JobNamesTest {
     RecordStore store = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
     assertEquals(
         "by '" + expression + "' in Z, at least once within PT6H",
-        names.list(store, START).getFirst().schedule());
+        names.list(store, START, false).getFirst().schedule());
   }
 }

@@ -311,7 +311,7 @@ class TimetableTest extends PlayedTimetable {
 
   private List<String> listedByMemberWithoutJobs() {
     return new JobNames(RecordCodec.MAX_RECORDS_BYTES, Instant.MIN, event -> {})
-        .list(store, now()).stream().map(JobStatus::name).toList();
+        .list(store, now(), false).stream().map(JobStatus::name).toList();
   }
 
   @Test
