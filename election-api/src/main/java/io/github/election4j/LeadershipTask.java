@@ -36,8 +36,8 @@ public interface LeadershipTask {
    *
    * @param leadership the leadership; never null
    * @throws Exception if the task fails. The exception is logged at ERROR, counted in {@link
-   *     Election#tasks()} and handled according to the task's {@link OnFailure} policy, if it has
-   *     one. An exception thrown after the leadership has ended does not count as a failure; {@link
+   *     Election#tasks()} and handled according to the task's {@link OnFailure} policy. An
+   *     exception thrown after the leadership has ended does not count as a failure; {@link
    *     Election#whileLeader(LeadershipTask, OnFailure)} gives the whole rule
    */
   void run(Leadership leadership) throws Exception;

@@ -30,8 +30,8 @@
  * <ul>
  *   <li>{@link Election#schedule schedule(name, schedule, job)} runs a job on a schedule, on
  *       whichever member leads.
- *   <li>{@link Election#whileLeader(LeadershipTask, OnFailure) whileLeader(task, onFailure)} runs a
- *       task whenever this member leads.
+ *   <li>{@link Election#whileLeader(LeadershipTask) whileLeader(task)} runs a task whenever this
+ *       member leads.
  *   <li>{@link Election#runJobIfLeader runJobIfLeader(name, job)} runs a job now if this member
  *       leads. A hand-over waits for the job, for at most the {@linkplain ElectionBuilder#taskGrace
  *       task grace period}.

@@ -92,8 +92,8 @@ class TaskPoliciesTest {
 
   @Test
   @DisplayName(
-      "If a task without a failure policy fails, the leader reports the failure but keeps leading"
-          + " and stays ready")
+      "If a task without a failure policy fails, the leader reports the failure, keeps leading,"
+          + " stays ready, and retries the task")
   void noPolicy() {
     VirtualMember leader = startAndElect(3);
     assertEquals(TaskStatus.NONE, leader.driver.work().status());
@@ -101,18 +101,34 @@ class TaskPoliciesTest {
     leader.register(job, NO_POLICY);
     pass(60);
 
-    assertEquals(1, job.starts.size());
+    assertEquals(List.of(1L, 2L, 4L, 8L, 16L), gaps(job));
     assertSame(leader, leader());
     TaskStatus status = leader.driver.work().status();
     assertTrue(status.failing());
     assertInstanceOf(IOException.class, status.lastFailure().orElseThrow());
     assertTrue(leader.monitor.health().ready());
     assertTrue(leader.monitor.health().detail().contains("failed with java.io.IOException"));
-    assertEquals(1, leader.monitor.namedCounters().byName().get("task-failures"));
+    assertEquals(6, leader.monitor.namedCounters().byName().get("task-failures"));
 
     resign(leader);
     pass(1);
     assertFalse(leader.driver.work().status().failing());
+  }
+
+  @Test
+  @DisplayName("A task of whileLeaderOnce that fails is not retried, even in a later leadership")
+  void onceIsNotRetried() {
+    VirtualMember leader = startAndElect(1);
+    Job job = failing();
+    leader.registerOnce(job);
+    pass(60);
+    assertTrue(leader.driver.work().status().failing());
+
+    resign(leader);
+    pass(60);
+
+    assertEquals(2, leaderships());
+    assertEquals(1, job.starts.size());
   }
 
   @Test

@@ -269,6 +269,10 @@ public final class VirtualMember {
     return tasks.register(driver, job, policy);
   }
 
+  Registration registerOnce(VirtualTasks.Job job) {
+    return tasks.registerOnce(driver, job);
+  }
+
   /** Registers a task that runs in each leadership and ignores its interrupt. */
   public void holdTasks() {
     Job job = new Job();

@@ -5,7 +5,6 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.Leadership;
-import io.github.election4j.LeadershipTask;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.core.testkit.Timeline;
@@ -46,13 +45,18 @@ final class VirtualTasks {
 
   Registration register(GroupDriver driver, Job job, Optional<OnFailure> policy) {
     registering = job;
-    LeadershipTask failing =
-        leadership -> {
-          throw new IOException("on purpose");
-        };
     return policy.isPresent()
-        ? driver.work().whileLeader(failing, policy.get())
-        : driver.work().whileLeader(failing);
+        ? driver.work().whileLeader(VirtualTasks::fail, policy.get())
+        : driver.work().whileLeader(VirtualTasks::fail);
+  }
+
+  Registration registerOnce(GroupDriver driver, Job job) {
+    registering = job;
+    return driver.work().whileLeaderOnce(VirtualTasks::fail);
+  }
+
+  private static void fail(Leadership leadership) throws IOException {
+    throw new IOException("on purpose");
   }
 
   private final class Launcher implements TaskLauncher {

@@ -164,8 +164,8 @@ class ManualElectionTest {
       "After a task fails, a ManualElection retries the task at the next grant() or resigns,"
           + " depending on the OnFailure policy")
   void policies() {
+    election.whileLeaderOnce(ManualElectionTest::fail);
     election.whileLeader(ManualElectionTest::fail);
-    election.whileLeader(ManualElectionTest::fail, OnFailure.retry());
     election.grant();
     Await.until("both have failed", () -> election.tasks().failures() == 2);
     assertTrue(election.tasks().failing());

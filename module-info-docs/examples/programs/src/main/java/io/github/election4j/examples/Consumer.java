@@ -6,7 +6,6 @@ package io.github.election4j.examples;
 
 import io.github.election4j.Election;
 import io.github.election4j.Leadership;
-import io.github.election4j.OnFailure;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -46,8 +45,7 @@ record Consumer(BlockingQueue<String> messages, ObjLongConsumer<String> work) {
           while (leadership.isValid()) {
             election.runJobIfLeader("consumer", this::consumeNext);
           }
-        },
-        OnFailure.retry());
+        });
   }
 
   /** The wait for a message is short, because a hand-over waits for this run. */
