@@ -60,9 +60,12 @@ public final class JobNames {
     boolean runs;
     boolean hasEnded;
     try {
+      Optional<Instant> first = schedule.next(now);
+      // A function that returns a tick as its own successor fails only when it is given a tick.
+      first.ifPresent(schedule::next);
       // A job without a future tick can still run if atLeastOnceWithin repeats its last tick.
       runs =
-          schedule.next(now).isPresent()
+          first.isPresent()
               || schedule.delay().isPresent()
               || schedule.repeatWindow().map(now::minus).flatMap(schedule::next).isPresent();
       hasEnded = !runs && schedule.next(Instant.EPOCH).isPresent();

@@ -54,6 +54,7 @@ class JobNamesTest {
         VALID.withInitialDelay(Duration.ofMillis(-1)),
         Schedule.of(after -> null, ZoneOffset.UTC),
         Schedule.of(after -> after, ZoneOffset.UTC),
+        Schedule.of(after -> after.withHour(2), ZoneOffset.UTC),
         Schedule.of(after -> after.withMonth(13), ZoneOffset.UTC));
   }
 
