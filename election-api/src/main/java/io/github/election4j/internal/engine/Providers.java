@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,9 +36,6 @@ public final class Providers {
 
   /** The number of failures after which iteration over a {@code ServiceLoader} stops. */
   private static final int MAX_FAILURES = 100;
-
-  /** Whether this process has been warned that {@code inmemory} was chosen without being named. */
-  private static final AtomicBoolean WARNED = new AtomicBoolean();
 
   private final Map<Class<?>, Found<?>> found = new HashMap<>();
 
@@ -81,27 +77,16 @@ public final class Providers {
 
   /**
    * Returns the transport with the given name or, if no name is given, the only installed
-   * transport. If {@code inmemory} and one other transport are installed, the other transport is
-   * chosen, because users also install the in-memory jar to get {@code ManualElection}.
+   * transport. {@code inmemory} is chosen only by its name, because it reaches no other process,
+   * and users also install its jar to get {@code ManualElection}.
    */
   public Optional<TransportProvider> transport(Optional<String> name, Errors errors) {
     Found<TransportProvider> found = find(TransportProvider.class, TransportProvider::name);
     List<Candidate<TransportProvider>> matching =
         found.usable().stream()
-            .filter(candidate -> name.map(candidate.name()::equals).orElse(true))
+            .filter(each -> name.map(each.name()::equals).orElse(!each.name().equals("inmemory")))
             .toList();
-    if (name.isEmpty() && matching.size() == 2) {
-      matching = matching.stream().filter(each -> !each.name().equals("inmemory")).toList();
-    }
     if (matching.size() == 1) {
-      // A build that has lost the socket transport may still contain the in-memory jar. Its members
-      // would start, and report only that their peers do not reply.
-      if (name.isEmpty() && matching.get(0).name().equals("inmemory") && !WARNED.getAndSet(true)) {
-        String warning =
-            "The only installed transport is inmemory, which opens no port and reaches no other process. If that is intended, select it by its name. To use the TCP transport: %s"
-                .formatted(MissingProvider.anyTransport().advice());
-        System.getLogger("io.github.election4j").log(System.Logger.Level.WARNING, warning);
-      }
       return Optional.of(matching.get(0).instance());
     }
     errors.add(
@@ -180,7 +165,7 @@ public final class Providers {
                             + MissingProvider.adviceForOthers()))
         .orElseGet(
             () ->
-                "expected one, for example the TCP transport: %s; or pass an instance to the builder"
+                "expected one, for example the TCP transport: %s; or pass an instance to the builder; inmemory is used only if it is selected by its name"
                     .formatted(MissingProvider.anyTransport().advice()));
   }
 
