@@ -43,6 +43,8 @@ public record JobEvent(Kind kind, String job, Instant tick, String detail) {
      * the leader's schedule.
      */
     DUE_BY_OTHER_SCHEDULE(Level.WARNING),
+    /** A past tick is skipped, because the job has just run according to another schedule. */
+    SKIPPED_BY_OTHER_SCHEDULE(Level.WARNING),
     OTHER_SCHEDULE(Level.INFO),
     /** A tick did not run, because the leader has not scheduled the job. */
     LAPSED(Level.INFO),

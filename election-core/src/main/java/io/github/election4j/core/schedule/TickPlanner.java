@@ -198,7 +198,46 @@ final class TickPlanner {
     // the tick. Such a job is treated as new.
     Instant deployed =
         plan.next().isEmpty() ? unlessRepeatable(job, job.added(now), now) : job.added(now);
-    return hasSameSchedule(job, plan) ? plan.covered() : later(plan.covered(), deployed);
+    return hasSameSchedule(job, plan)
+        ? plan.covered()
+        : skipIfAlreadyRun(job, known.get(), later(plan.covered(), deployed), now);
+  }
+
+  /**
+   * Returns the first tick after {@code covered} if the recorded run, which followed another
+   * schedule, has done that tick's work. Otherwise returns {@code covered}. Members in different
+   * time zones would otherwise run a nightly job again after a failover.
+   *
+   * <p>The tick is kept if the following tick is no later than the recorded next tick, because the
+   * job has then become more frequent. It is also kept if the recorded run needs a repetition,
+   * because {@link #repeatIfDue} does not repeat a tick of another schedule.
+   */
+  private Instant skipIfAlreadyRun(JobState job, JobRecord record, Instant covered, Now now) {
+    Plan plan = record.plan();
+    Optional<Instant> past = job.ticks.after(covered).filter(tick -> !tick.isAfter(now.wall()));
+    boolean needsRepetition =
+        plan.open().isPresent()
+            && job.schedule
+                .repeatWindow()
+                .filter(window -> whyNotRepeated(plan, window, now).isEmpty())
+                .isPresent();
+    if (past.isEmpty() || record.start().isEmpty() || plan.next().isEmpty() || needsRepetition) {
+      return covered;
+    }
+    Instant tick = past.get();
+    Instant run = record.start().get().scheduledTime();
+    Instant next = plan.next().get();
+    if (Duration.between(run, tick).abs().compareTo(Duration.between(tick, next)) >= 0
+        || job.ticks.after(tick).filter(next::isBefore).isEmpty()) {
+      return covered;
+    }
+    report(
+        Kind.SKIPPED_BY_OTHER_SCHEDULE,
+        job.name,
+        tick,
+        "skips its tick of %s (%s), because it has already run for %s (%s). Check that all members have the same schedule and time zone."
+            .formatted(tick, job.description, run, record.schedule()));
+    return tick;
   }
 
   /**

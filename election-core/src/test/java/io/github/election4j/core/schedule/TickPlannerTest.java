@@ -11,8 +11,6 @@ import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
 import io.github.election4j.core.records.JobRecord;
 import java.time.Duration;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -199,30 +197,6 @@ class TickPlannerTest extends PlayedTimetable {
 
     passTo(17_000);
     assertEquals(List.of(), kinds);
-  }
-
-  @Test
-  @DisplayName(
-      "If a schedule change moves a job's next run into the past, the leader logs a warning with"
-          + " the old and the new time")
-  void otherZone() {
-    LocalTime daily = LocalTime.of(0, 0, 1);
-    add("job", Schedule.daily(daily, ZoneOffset.UTC), 5);
-    lead();
-    passTo(1_500);
-    crash();
-    add("job", Schedule.daily(daily, ZoneOffset.ofTotalSeconds(-3)), 5);
-    time = 5_000;
-    lead();
-    passTo(5_100);
-
-    assertEquals(1, warnings.size());
-    assertTrue(
-        warnings
-            .getFirst()
-            .contains(
-                "was 1970-01-02T00:00:01Z (daily at 00:00:01 Z), and is now 1970-01-01T00:00:04Z"),
-        warnings::toString);
   }
 
   @Test

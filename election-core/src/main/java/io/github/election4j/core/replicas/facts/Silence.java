@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.replicas.facts;
 
-
 /**
  * An address that does not answer, and why the latest call to it has failed.
  *
