@@ -20,8 +20,7 @@ final class JavaReport {
   private JavaReport() {}
 
   public static void main(String[] arguments) throws Exception {
-    Election election =
-        Election.builderFrom(System.getenv(), "election").handOverOnShutdown(true).start();
+    Election election = Election.builderFrom(System.getenv(), "election").start();
     try (Health probes = new Health(election, 8080)) {
       scheduleJobs(election);
       election.awaitStop();

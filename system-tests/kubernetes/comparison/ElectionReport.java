@@ -14,8 +14,7 @@ final class ElectionReport {
 
   public static void main(String[] arguments) throws Exception {
     Job.starting();
-    Election election =
-        Election.builderFrom(System.getenv(), "election").handOverOnShutdown(true).start();
+    Election election = Election.builderFrom(System.getenv(), "election").start();
     election.whileLeader(
         first -> {
           while (election.runJobIfLeader("report", leadership -> Job.mark(leadership.term()))) {

@@ -19,7 +19,10 @@ import java.time.Instant;
  * the thread that starts the member.
  *
  * <p>Leadership may have changed again before an event is delivered. Do the leader's work in a task
- * rather than in a listener: see {@link Election#whileLeader}.
+ * rather than in a listener: see {@link Election#whileLeader}. A listener that is still handling
+ * {@link ElectionEvent.LeadershipGained} 1 s after that leadership has ended is interrupted once,
+ * but not while it is in a method of {@link Election}. The interrupt does not affect its next
+ * event.
  *
  * @since 0.1
  */

@@ -35,9 +35,9 @@ public record ElectionSettings(
     String group, Timing timing, Lease lease, int minimumQuorum, HandOver handOver) {
 
   /**
-   * The default settings, but with the fixed timeouts of {@link Timing#LOCAL} and a lease duration
-   * of 150 ms. A builder has a longer {@linkplain ElectionBuilder#timing default timing}, which
-   * {@link ElectionBuilder#settings()} returns.
+   * The default settings, but with the fixed timeouts of {@link Timing#LOCAL}, a lease duration of
+   * 150 ms, and no shutdown hook. A builder has a longer {@linkplain ElectionBuilder#timing default
+   * timing}, which {@link ElectionBuilder#settings()} returns.
    */
   public static final ElectionSettings DEFAULTS =
       new ElectionSettings(

@@ -15,7 +15,6 @@
  *     public static void main(String[] args) throws Exception {
  *       Election election = Election.builder()
  *           .replicas("127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403")    // a fixed list, for trying the library
- *           .handOverOnShutdown(true)                          // on SIGTERM the next leader starts at once
  *           .start();
  *       election.schedule("report", Schedule.every(Duration.ofSeconds(1)),    // runs on the leader only
  *           run -> System.out.println(election.status().memberId() + " works in term " + run.term()));

@@ -20,7 +20,6 @@ public final class Service {
             .member("c", "127.0.0.1:7402")
             .priority(id.equals("c") ? 0 : 1)
             .stateDirectory(Path.of("state", id))
-            .handOverOnShutdown(true)
             .listener(
                 (at, event) -> {
                   if (event instanceof LeaderElected elected) {

@@ -27,6 +27,7 @@ final class HostRegistry {
 
   private final Platform platform;
   private final int maxElections;
+  final ShutdownHook shutdownHook = new ShutdownHook();
 
   /** Weak, because a host that has ended still refers to its last elections and their classes. */
   private final AtomicReference<WeakReference<Host>> latest =

@@ -4,7 +4,9 @@
  */
 package io.github.election4j.core.runtime;
 
+import io.github.election4j.Election;
 import io.github.election4j.ElectionException;
+import io.github.election4j.Registration;
 import io.github.election4j.core.app.ElectionThreads;
 import io.github.election4j.core.driver.CloseSequence;
 import io.github.election4j.core.driver.GroupDriver;
@@ -13,7 +15,6 @@ import io.github.election4j.core.platform.Deadline;
 import io.github.election4j.internal.log.Loggers;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -28,6 +29,9 @@ final class Shutdown {
 
   /** Longer, because a line that is not written when the shutdown hooks return is lost. */
   private static final Duration LOG_FLUSH_TIMEOUT_AT_EXIT = Duration.ofMillis(500);
+
+  /** How often a close during the JVM's shutdown looks for threads in {@code System.exit}. */
+  private static final Duration EXIT_POLL_INTERVAL = Duration.ofMillis(20);
 
   private static final String UNREACHABLE =
       "This member could not leave or hand over in time, and no request has arrived since its close"
@@ -45,7 +49,7 @@ final class Shutdown {
   private final CompletableFuture<Limit> begun = new CompletableFuture<>();
 
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
-  private volatile Optional<Thread> hook = Optional.empty();
+  private volatile Registration hook = () -> {};
 
   /** Whether the close has waited for a thread of the pool for most of its time, or still does. */
   private volatile boolean queued = true;
@@ -68,21 +72,17 @@ final class Shutdown {
     parts.host().closePool().onOpened();
   }
 
-  /** Closes the election when the JVM shuts down. */
-  void installHook() {
-    Thread closer = parts.threads().newPlatformThread("shutdown", this::close);
+  /** Lets {@code shared} close the election when the JVM shuts down. */
+  void closeAtExit(ShutdownHook shared, Election election) {
     try {
-      Runtime.getRuntime().addShutdownHook(closer);
-    } catch (IllegalStateException processIsEnding) {
+      shared.add(election);
+      hook = () -> shared.remove(election);
+    } catch (IllegalStateException | SecurityException refused) {
       throw new ElectionException(
-          "member '%s' cannot start: the process is ending".formatted(parts.self()),
-          processIsEnding);
+          "member '%s' cannot add its shutdown hook: %s. To start without it, set handOverOnShutdown to false"
+              .formatted(parts.self(), refused.getMessage()),
+          refused);
     }
-    hook = Optional.of(closer);
-  }
-
-  Optional<Thread> hook() {
-    return hook;
   }
 
   /** Notes that a peer's request has arrived. */
@@ -109,11 +109,19 @@ final class Shutdown {
   void close() {
     begin();
     // The caller may be a listener, which the close must not wait for in turn.
-    parts.threads().untrack(Thread.currentThread());
+    parts.threads().untrackIf(Thread.currentThread()::equals);
     if (driver.work().isCurrentThreadInRun()) {
       return;
     }
     Deadline deadline = begun.join().deadline().plus(driver.closeExtension());
+    if (Loggers.isJvmShuttingDown() && isBlockedByExit(deadline)) {
+      // The run has no recorded end, so it counts as a crash. That limits the repetitions of a job
+      // that ends the process of each leader.
+      log.warning("Closed without a hand-over, because a job or task has called System.exit.");
+      driver.abandon();
+      MemberLog.flush(LOG_FLUSH_TIMEOUT_AT_EXIT);
+      return;
+    }
     if (BlockingDriver.awaitUninterruptibly(finished, deadline)) {
       return;
     }
@@ -131,6 +139,28 @@ final class Shutdown {
     }
   }
 
+  /**
+   * Waits for the close, but returns true as soon as all remaining runs are in {@code System.exit}.
+   * That method waits for the shutdown hooks and never returns, so a hook must not wait for its
+   * caller. A listener in that method does not delay the hand-over, and is only left behind.
+   */
+  private boolean isBlockedByExit(Deadline deadline) {
+    while (!deadline.hasPassed()
+        && !BlockingDriver.awaitUninterruptibly(finished, parts.deadline(EXIT_POLL_INTERVAL))) {
+      if (driver.work().hasOnlyRunsWith(Shutdown::isInExit)) {
+        return true;
+      }
+      if (parts.view().current().isEnded()) {
+        parts.threads().untrackIf(thread -> isInExit(List.of(thread.getStackTrace())));
+      }
+    }
+    return false;
+  }
+
+  private static boolean isInExit(List<StackTraceElement> stack) {
+    return stack.stream().anyMatch(frame -> frame.toString().contains("java.lang.Runtime.exit("));
+  }
+
   private void run(CloseSequence sequence, Duration closeTimeout, Deadline deadline) {
     queued = deadline.remainingNanos() < closeTimeout.toNanos() / 2;
     try {
@@ -146,7 +176,7 @@ final class Shutdown {
     } finally {
       flushLog();
       // Last, because a JVM that shuts down meanwhile waits only for its hooks.
-      hook.ifPresent(Shutdown::removeHook);
+      hook.close();
       finished.complete(null);
     }
   }
@@ -207,14 +237,6 @@ final class Shutdown {
                           + " is listed, or raise closeTimeout (with a program, --grace)."));
     } finally {
       warningLock.unlock();
-    }
-  }
-
-  private static void removeHook(Thread hook) {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException processIsEnding) {
-      // The hook runs already, or will find the member closed.
     }
   }
 }

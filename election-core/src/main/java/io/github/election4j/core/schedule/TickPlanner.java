@@ -214,20 +214,17 @@ final class TickPlanner {
    */
   private Instant skipIfAlreadyRun(JobState job, JobRecord record, Instant covered, Now now) {
     Plan plan = record.plan();
-    Optional<Instant> past = job.ticks.after(covered).filter(tick -> !tick.isAfter(now.wall()));
+    Optional<Duration> window = job.schedule.repeatWindow().filter(any -> plan.open().isPresent());
     boolean needsRepetition =
-        plan.open().isPresent()
-            && job.schedule
-                .repeatWindow()
-                .filter(window -> whyNotRepeated(plan, window, now).isEmpty())
-                .isPresent();
-    if (past.isEmpty() || record.start().isEmpty() || plan.next().isEmpty() || needsRepetition) {
+        window.isPresent() && whyNotRepeated(plan, window.get(), now).isEmpty();
+    if (record.start().isEmpty() || plan.next().isEmpty() || needsRepetition) {
       return covered;
     }
-    Instant tick = past.get();
     Instant run = record.start().get().scheduledTime();
     Instant next = plan.next().get();
-    if (Duration.between(run, tick).abs().compareTo(Duration.between(tick, next)) >= 0
+    Instant tick = job.ticks.after(covered).orElse(Instant.MAX);
+    if (tick.isAfter(now.wall())
+        || Duration.between(run, tick).abs().compareTo(Duration.between(tick, next)) >= 0
         || job.ticks.after(tick).filter(next::isBefore).isEmpty()) {
       return covered;
     }

@@ -221,7 +221,7 @@ class ObserversTest {
   void closesItsElection() {
     begin(
         election -> {
-          threads.untrack(Thread.currentThread());
+          threads.untrackIf(Thread.currentThread()::equals);
           threads.shutdown();
           return observed;
         });

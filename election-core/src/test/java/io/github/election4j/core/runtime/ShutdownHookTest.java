@@ -5,15 +5,18 @@
 package io.github.election4j.core.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
+import io.github.election4j.core.platform.SystemPlatform;
 import io.github.election4j.testkit.Await;
 import java.io.BufferedReader;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -22,6 +25,12 @@ import org.junit.jupiter.api.condition.OS;
 
 @DisplayName("The shutdown hook")
 class ShutdownHookTest {
+
+  private final HostRegistry hosts = new HostRegistry(SystemPlatform.INSTANCE);
+
+  private Election start() {
+    return ShutdownProcess.member().engine(new CoreElectionEngine(hosts)).start();
+  }
 
   @Test
   @DisplayName(
@@ -48,12 +57,22 @@ class ShutdownHookTest {
   }
 
   @Test
-  @DisplayName("Closing a member removes its shutdown hook")
-  void hookIsRemoved() {
-    Election election = ShutdownProcess.member().start();
-    Thread hook = ((DefaultElection) election).shutdown().hook().orElseThrow();
-    election.close();
-    election.close();
+  @DisplayName(
+      "All members share one hook, which has no application's class loader and ends with the last")
+  void hookIsRemoved() throws Exception {
+    FutureTask<Election> start = new FutureTask<>(this::start);
+    Thread application = new Thread(start);
+    application.setContextClassLoader(new ClassLoader(getClass().getClassLoader()) {});
+    application.start();
+    Election first = start.get();
+    Thread hook = hosts.shutdownHook.thread;
+    Election second = start();
+
+    first.close();
+    first.close();
+    assertThrows(IllegalArgumentException.class, () -> Runtime.getRuntime().addShutdownHook(hook));
+    assertEquals(ShutdownHook.class.getClassLoader(), hook.getContextClassLoader());
+    second.close();
     assertEquals(false, Runtime.getRuntime().removeShutdownHook(hook));
   }
 
@@ -62,8 +81,8 @@ class ShutdownHookTest {
       "The shutdown hook stays registered while its member closes, so that an exiting process waits"
           + " for the close")
   void hookStaysUntilTheEnd() throws Exception {
-    Election election = ShutdownProcess.member().start();
-    Thread hook = ((DefaultElection) election).shutdown().hook().orElseThrow();
+    Election election = start();
+    Thread hook = hosts.shutdownHook.thread;
     CountDownLatch leads = new CountDownLatch(1);
     CompletableFuture<Boolean> wasThere = new CompletableFuture<>();
     election.whileLeader(
@@ -95,10 +114,12 @@ class ShutdownHookTest {
     }
 
     static ElectionBuilder member() {
-      return Clusters.configure(Election.builder("a").member("a", "a"), Clusters.QUICK)
+      return Election.builder("a")
+          .member("a", "a")
+          .timing(Clusters.QUICK.timing())
+          .closeTimeout(Await.TIMEOUT)
           .transport(new HangingTransport())
-          .volatileVotes()
-          .handOverOnShutdown(true);
+          .volatileVotes();
     }
   }
 }

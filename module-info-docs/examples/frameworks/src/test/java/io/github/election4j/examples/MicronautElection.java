@@ -61,10 +61,8 @@ class MicronautElection {
     Map<String, Object> settings =
         new HashMap<>(context.getProperties("election", StringConvention.HYPHENATED));
     settings.keySet().removeIf(key -> key.endsWith("]") && isReplaced(settings, key));
-    if (!context.containsBean(EmbeddedApplication.class)) {
-      // Without a server, Micronaut does nothing on SIGTERM.
-      settings.putIfAbsent("hand-over-on-shutdown", true);
-    }
+    // Micronaut closes its beans on SIGTERM only if it runs a server.
+    settings.putIfAbsent("hand-over-on-shutdown", !context.containsBean(EmbeddedApplication.class));
     return Election.builderFrom(settings, "").eligible(false).start();
   }
 

@@ -24,7 +24,11 @@ final class Application {
     Thread main = Thread.currentThread();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> end(main)));
     try (PrintWriter reports = new PrintWriter("reports", StandardCharsets.UTF_8);
-        Election election = Members.member(words).stateDirectory(Path.of("state")).start();
+        Election election =
+            Members.member(words)
+                .stateDirectory(Path.of("state"))
+                .handOverOnShutdown(false)
+                .start();
         Health health = new Health(election, 0)) {
       election.schedule(
           "report",

@@ -30,8 +30,7 @@ record Consumer(BlockingQueue<String> messages, ObjLongConsumer<String> work) {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     Thread.ofPlatform().daemon().start(() -> in.lines().forEach(messages::add));
-    Election election =
-        Members.member(words).stateDirectory(Path.of("state")).handOverOnShutdown(true).start();
+    Election election = Members.member(words).stateDirectory(Path.of("state")).start();
     new Consumer(messages, (text, term) -> System.out.println(text + ", in term " + term))
         .consumeOn(election);
     // This throws if the member fails, so the process exits and its supervisor can restart it.

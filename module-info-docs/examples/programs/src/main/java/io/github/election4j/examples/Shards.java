@@ -71,7 +71,6 @@ final class Shards implements AutoCloseable {
             Path.of("state"),
             (shard, leadership) -> System.out.printf("%s in term %d%n", shard, leadership.term()));
     shards.add(List.of("shard-0", "shard-1", "shard-2", "shard-3"));
-    Runtime.getRuntime().addShutdownHook(new Thread(shards::close));
     // The process exits if an election fails, so that its supervisor can restart it.
     throw shards.awaitFailure();
   }

@@ -61,7 +61,11 @@ class QuarkusElection {
         settings.put(key, value != null ? value : config.getValue(key, String.class));
       }
     }
-    return Election.builderFrom(settings, "election").eligible(false).start();
+    // Quarkus closes the member.
+    return Election.builderFrom(settings, "election")
+        .handOverOnShutdown(false)
+        .eligible(false)
+        .start();
   }
 
   /** Whether the key is an element of a list, and a higher source has that list as a text. */

@@ -50,8 +50,7 @@ public final class Worker {
 
   public static void main(String[] args) throws InterruptedException {
     String url = Objects.requireNonNull(System.getenv("JDBC_URL"), "JDBC_URL is not set");
-    Election election =
-        Election.builderFrom(System.getProperties(), "election").handOverOnShutdown(true).start();
+    Election election = Election.builderFrom(System.getProperties(), "election").start();
     Schedule often = Schedule.fixedDelay(Duration.ofMillis(500));
     election.schedule("report", often, run -> catchUp("report", run, url, Report::writeNext));
     election.schedule("outbox", often, run -> catchUp("outbox", run, url, Outbox::sendNext));
