@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,16 @@ class MetadataTest {
 
   static final Path FILE =
       Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
+
+  /** What the starter adds to the help of a setting. */
+  private static final Map<String, String> IN_SPRING =
+      Map.of(
+          "hand-over-on-shutdown",
+          ". Spring Boot needs no such hook, because the context closes the member",
+          "task-grace",
+          ". Unless this setting, --close-timeout or --standalone is set, a value above 30s of"
+              + " spring.lifecycle.timeout-per-shutdown-phase, or of the period for which the"
+              + " scheduler awaits termination, acts as this setting");
 
   @Test
   @DisplayName(
@@ -57,9 +68,14 @@ class MetadataTest {
 
   /** The help of a setting is written for the command, so its options become keys here. */
   private static String property(Setting setting) {
-    Optional<String> value = setting.valueIn(Election.builder());
+    Optional<String> value =
+        setting.key().equals("hand-over-on-shutdown")
+            ? Optional.of("false")
+            : setting.valueIn(Election.builder());
     boolean isSwitch = setting.placeholder().isEmpty();
-    String help = setting.help().replace("; repeat for each", "; list each");
+    String help =
+        setting.help().replace("; repeat for each", "; list each")
+            + IN_SPRING.getOrDefault(setting.key(), "");
     String description =
         Character.toUpperCase(help.charAt(0))
             + help.substring(1)
