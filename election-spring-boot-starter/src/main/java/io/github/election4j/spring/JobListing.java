@@ -6,7 +6,6 @@ package io.github.election4j.spring;
 
 import static java.util.Objects.requireNonNull;
 
-import io.github.election4j.Election;
 import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
 import io.github.election4j.wire.PlainText;
@@ -36,14 +35,15 @@ import org.springframework.scheduling.support.CronTrigger;
 final class JobListing {
   private static final int MAX_LOGGED_JOBS = 50;
 
-  private final Election election;
+  private final JobRunner runner;
   private final List<MethodJobs> methods;
   private final Map<String, JobStatus> statuses;
 
-  JobListing(Election election, List<MethodJobs> methods) {
-    this.election = election;
+  JobListing(JobRunner runner, List<MethodJobs> methods) {
+    this.runner = runner;
     this.methods = methods;
-    statuses = election.jobs().stream().collect(Collectors.toMap(JobStatus::name, job -> job));
+    statuses =
+        runner.election().jobs().stream().collect(Collectors.toMap(JobStatus::name, job -> job));
   }
 
   /** The line for the start of the application. */
@@ -54,7 +54,7 @@ final class JobListing {
             .map(this::describe)
             .sorted()
             .toList();
-    Long shutdownMillis = election.namedCounters().byName().get("shutdown-millis");
+    Long shutdownMillis = runner.election().namedCounters().byName().get("shutdown-millis");
     return "Jobs that run on the leader: "
         + String.join(", ", jobs.subList(0, Math.min(jobs.size(), MAX_LOGGED_JOBS)))
         + (jobs.size() > MAX_LOGGED_JOBS
@@ -71,7 +71,8 @@ final class JobListing {
             .flatMap(JobStatus::nextTick)
             .map(tick -> "at " + tick)
             .orElse("when a leadership begins");
-    return PlainText.line(job.name() + " (next run " + next + ", " + job.schedule() + ")");
+    return PlainText.line(
+        job.name() + " (next run " + next + ", " + job.schedule(runner.zone) + ")");
   }
 
   private Optional<JobStatus> status(MethodJobs.Job job) {
@@ -90,7 +91,7 @@ final class JobListing {
   private ScheduledTask taskOf(JobMethod method, MethodJobs.Job job) {
     ScheduledTaskRegistrar registrar = new ScheduledTaskRegistrar();
     registrar.setTaskScheduler(
-        new NextRun(status(job).flatMap(JobStatus::nextTick), job.schedule()));
+        new NextRun(status(job).flatMap(JobStatus::nextTick), job.schedule(runner.zone)));
     Runnable target = new Target(method.qualifiedName());
     TaskExecutionOutcome last =
         status(job)

@@ -39,6 +39,7 @@ record JobMethod(Class<?> beanType, Method method) {
 
   private static final String PUBLISHER = "org.reactivestreams.Publisher";
   private static final String CONTINUATION = "kotlin.coroutines.Continuation";
+  private static final String LOCK = "net.javacrumbs.shedlock.spring.annotation.SchedulerLock";
 
   /** Sorted, so that overloaded methods get the same job names in every process. */
   static List<JobMethod> allOf(Class<?> type) {
@@ -96,6 +97,10 @@ record JobMethod(Class<?> beanType, Method method) {
         .map(MergedAnnotation::synthesize)
         .distinct()
         .toList();
+  }
+
+  boolean hasSchedulerLock() {
+    return annotationsOf(method).isPresent(LOCK);
   }
 
   /** Throws unless the method can be called, and has done its work when it returns. */

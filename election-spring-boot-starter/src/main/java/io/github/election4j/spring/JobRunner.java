@@ -8,6 +8,7 @@ import io.github.election4j.Election;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.ScheduledRun;
 import io.micrometer.observation.ObservationRegistry;
+import java.time.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
@@ -38,6 +39,9 @@ final class JobRunner {
   private final Optional<JobMeters> meters;
   private final ObservationRegistry observations;
 
+  /** The zone of a cron job that has none. */
+  final ZoneId zone;
+
   private volatile Optional<TaskDecorator> decorator = Optional.empty();
 
   JobRunner(ListableBeanFactory beans, Election election) {
@@ -48,6 +52,7 @@ final class JobRunner {
         beans
             .getBeanProvider(ObservationRegistry.class)
             .getIfUnique(() -> ObservationRegistry.NOOP);
+    zone = SchedulerLookup.zone(beans);
     findDecorator();
   }
 
@@ -55,7 +60,7 @@ final class JobRunner {
    * Must be called again when the context has started, because its scheduler is final only then.
    */
   void findDecorator() {
-    decorator = SchedulerDecorator.find(beans);
+    decorator = SchedulerLookup.decorator(beans);
   }
 
   Election election() {

@@ -34,9 +34,7 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>The method takes no parameter, or a {@link ScheduledRun}. It is called through the bean's
  * proxy, so a transaction commits inside the run. A direct call is an ordinary call, on any
- * replica. The starter warns if the method has a read-write {@code @Transactional} that lacks a
- * rollback rule for a checked exception that the method declares; it does not check the methods
- * that the job calls.
+ * replica.
  *
  * <p>Each run gets the same Micrometer metrics and traces as a run of a {@code Scheduled} method,
  * and runs inside the {@code TaskDecorator} of the scheduler that would run such a method. By
@@ -54,6 +52,12 @@ import org.springframework.aot.hint.annotation.Reflective;
  *   <li>The method or its class is {@code Async}, the result is a future or reactive, or the method
  *       is a Kotlin {@code suspend} function. A hand-over would not wait for the work.
  *   <li>The method is also {@code Scheduled}, so it would run on every replica.
+ *   <li>The method has a read-write {@code @Transactional} that would commit after a checked
+ *       exception, such as the one that an interrupt causes. Add {@code rollbackFor =
+ *       Exception.class}. In Java only declared exceptions count, and in Kotlin all do. The methods
+ *       that the job calls are not checked.
+ *   <li>The job has {@link #atLeastOnceWithin} and ShedLock's {@code @SchedulerLock}, whose lock
+ *       would skip the repetition after a crash.
  *   <li>{@link #scheduler} is set, or {@link #zone} is set without {@link #cron}.
  *   <li>The method has other parameters or an invalid schedule, or the proxy cannot intercept it.
  *   <li>The bean is neither a singleton nor behind a scoped proxy.
@@ -90,7 +94,8 @@ public @interface LeaderScheduled {
   String name() default "";
 
   /**
-   * A Spring cron expression with six fields, or a macro such as {@code "@daily"}.
+   * A Spring cron expression with six fields, or a macro such as {@code "@daily"}. It must be the
+   * same on all members, so it must not contain a random value.
    *
    * @return the expression
    */
@@ -99,7 +104,8 @@ public @interface LeaderScheduled {
   /**
    * The time zone of {@link #cron}. It must be the same on all members.
    *
-   * @return the id of a zone; by default the zone that the JVM has when all beans have been created
+   * @return the id of a zone; by default the zone of the scheduler bean's clock, or else the zone
+   *     that the JVM has when all beans have been created
    */
   String zone() default "";
 

@@ -9,6 +9,8 @@ import static java.util.Objects.requireNonNull;
 import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledRun;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,7 @@ import java.util.function.Supplier;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.util.Assert;
 
 /**
  * The jobs of one method of one bean, one for each annotation. Their runs do not overlap, and a
@@ -26,12 +29,9 @@ import org.springframework.beans.factory.config.EmbeddedValueResolver;
  */
 final class MethodJobs {
   record Job(String name, ScheduleAttributes attributes) {
-    /**
-     * Computes the schedule anew, because a later bean may set the JVM's default zone before the
-     * job is registered.
-     */
-    Schedule schedule() {
-      return attributes.schedule().orElseThrow();
+    /** Computes the schedule anew, because the default zone is known only when all beans exist. */
+    Schedule schedule(ZoneId defaultZone) {
+      return attributes.schedule(defaultZone).orElseThrow();
     }
   }
 
@@ -88,7 +88,11 @@ final class MethodJobs {
       String standard =
           beanName + "." + method.method().getName() + (count == 1 ? "" : "#" + count);
       String name = attributes.name().isEmpty() ? standard : attributes.name();
-      if (attributes.schedule().isPresent()) {
+      if (attributes.schedule(ZoneOffset.UTC).isPresent()) {
+        Assert.state(
+            attributes.window().isEmpty() || !method.hasSchedulerLock(),
+            "it has atLeastOnceWithin and ShedLock's @SchedulerLock, so after a crash the old lock"
+                + " would skip the repetition; remove @SchedulerLock");
         jobs.add(new Job(name, attributes));
       }
     }
@@ -137,8 +141,9 @@ final class MethodJobs {
       for (Job job : wanted) {
         JobRunner own = present.orElseThrow();
         if (!registered.containsKey(job) && all.get().stream().noneMatch(it -> it.willFree(job))) {
+          Schedule schedule = job.schedule(own.zone);
           registered.put(
-              job, own.election().schedule(job.name(), job.schedule(), run -> run(own, job, run)));
+              job, own.election().schedule(job.name(), schedule, run -> run(own, job, run)));
         }
       }
     } finally {

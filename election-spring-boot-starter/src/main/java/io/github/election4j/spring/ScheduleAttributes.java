@@ -77,7 +77,7 @@ record ScheduleAttributes(
   }
 
   /** Empty if the job is disabled. Throws if the attributes are invalid. */
-  Optional<Schedule> schedule() {
+  Optional<Schedule> schedule(ZoneId defaultZone) {
     long given = Stream.of(cron, rate, delay).filter(text -> !text.isEmpty()).count();
     Assert.isTrue(
         given == 1 || (given == 0 && !initial.isEmpty()),
@@ -88,7 +88,7 @@ record ScheduleAttributes(
     ZoneId id =
         parse("zone", zone, StringUtils::parseTimeZoneString)
             .map(TimeZone::toZoneId)
-            .orElseGet(ZoneId::systemDefault);
+            .orElse(defaultZone);
     Schedule schedule =
         parse("cron", cron, ScheduleAttributes::withTicks)
             .map(expression -> Schedule.of(expression::next, id, cron))

@@ -5,30 +5,47 @@
 package io.github.election4j.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.Election;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.RollbackOn;
 import org.springframework.transaction.annotation.Transactional;
 
 /** {@code system-tests/spring-service/run} shows the rollback itself, with a database. */
-@DisplayName("The warning about transactions that do not roll back")
+@DisplayName("The refusal of a job whose transaction would not roll back")
 class RollbackCheckTest {
 
   @Transactional
-  static class Jobs {
-
+  static class ByItsClass {
     @LeaderScheduled(fixedDelay = 1)
-    void byItsClass() throws Exception {}
+    void run() throws Exception {}
+  }
 
+  static class Partly {
     @LeaderScheduled(fixedDelay = 1)
     @Transactional(rollbackFor = IOException.class)
-    void partly() throws IOException, InterruptedException {}
+    void run() throws IOException, InterruptedException {}
+  }
+
+  @Transactional
+  static class Harmless {
+
+    @LeaderScheduled(cron = "-")
+    void disabled() throws Exception {}
 
     @LeaderScheduled(fixedDelay = 1)
     @Transactional(rollbackFor = IOException.class)
@@ -56,30 +73,76 @@ class RollbackCheckTest {
   @EnableTransactionManagement(rollbackOn = RollbackOn.ALL_EXCEPTIONS)
   static class ForAllExceptions {}
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(classes = {ByItsClass.class, Partly.class})
   @DisplayName(
-      "The starter warns about each transactional job that would commit after a checked exception")
-  void byDefault() {
-    assertEquals(List.of("byItsClass", "partly"), warnedMethods(ByDefault.class));
+      "The start fails if a job would commit after a checked exception, and names the method and"
+          + " the remedy")
+  void commits(Class<?> jobs) {
+    Exception failure = assertThrows(Exception.class, () -> scheduled(jobs, ByDefault.class));
+
+    String message = failure.getCause().getMessage();
+    assertTrue(message.contains(jobs.getName() + ".run"), message);
+    assertTrue(message.contains("rollbackFor = Exception.class"), message);
   }
 
   @Test
   @DisplayName(
-      "The starter does not warn about transactional jobs if the application rolls back on all"
-          + " exceptions")
+      "The application starts if each job rolls back, only reads, has no transaction, declares no"
+          + " checked exception or is disabled")
+  void harmless() {
+    assertEquals(5, scheduled(Harmless.class, ByDefault.class));
+  }
+
+  @Test
+  @DisplayName("The application starts if it rolls back on all exceptions")
   void globalRule() {
-    assertEquals(List.of(), warnedMethods(ForAllExceptions.class));
+    assertEquals(1, scheduled(ByItsClass.class, ForAllExceptions.class));
   }
 
-  private static List<String> warnedMethods(Class<?> transactions) {
-    List<String> warnings = new ArrayList<>();
-    new JobApplication(Jobs.class)
-        .with(context -> context.registerBean(transactions))
-        .withWarnings(RollbackCheck.class, warnings::add)
-        .run("--election.eligible=false")
-        .close();
-    return warnings.stream()
-        .map(line -> line.replaceFirst(".*Jobs\\.(\\w+) commits.*rollbackFor.*", "$1"))
-        .toList();
+  @Test
+  @DisplayName("A process with election.enabled=false starts, because it runs no job")
+  void disabledMember() {
+    assertEquals(0, scheduled(ByItsClass.class, ByDefault.class, "--election.enabled=false"));
+  }
+
+  @ConfigurationProperties("rebound")
+  static class Rebound {
+    @LeaderScheduled(cron = "${first:@yearly}")
+    void first() {}
+
+    @LeaderScheduled(cron = "${second:-}")
+    @Transactional
+    void second() throws Exception {}
+  }
+
+  /** The end of the first job makes the starter register the missing jobs of all methods. */
+  @Test
+  @DisplayName("A refresh cannot enable a job that would commit, even while it ends another job")
+  void enabledByRefresh() {
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Rebound.class)
+            .with(context -> context.registerBean(ByDefault.class))
+            .run("--election.eligible=false")) {
+      application.stop();
+      application
+          .getEnvironment()
+          .getPropertySources()
+          .addFirst(new MapPropertySource("new", Map.of("first", "-", "second", "@yearly")));
+      application.start();
+
+      assertEquals(List.of(), application.getBean(Election.class).jobs());
+    }
+  }
+
+  private static int scheduled(Class<?> jobs, Class<?> transactions, String... arguments) {
+    try (ConfigurableApplicationContext application =
+        new JobApplication(jobs)
+            .with(context -> context.registerBean(transactions))
+            .run(
+                Stream.concat(Stream.of("--election.eligible=false"), Stream.of(arguments))
+                    .toArray(String[]::new))) {
+      return application.getBean(Election.class).jobs().size();
+    }
   }
 }

@@ -4,6 +4,8 @@
  */
 package io.github.election4j.spring;
 
+import java.time.Clock;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -24,13 +26,13 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.TaskSchedulerRouter;
 
 /**
- * Finds the {@link TaskDecorator} that Spring would apply to a {@code Scheduled} method, which is
- * the decorator of the scheduler that would run the method. Other decorator beans may be meant for
- * other executors, and may fail outside a web request.
+ * Finds the {@link TaskDecorator} and the time zone that Spring would apply to a {@code Scheduled}
+ * method, which are those of the scheduler that would run the method. Other decorator beans may be
+ * meant for other executors, and may fail outside a web request.
  *
  * <p>Spring has no getter for a scheduler's decorator, so this class reads the field.
  */
-final class SchedulerDecorator {
+final class SchedulerLookup {
   /** The classes that are expected to have the field. Other schedulers have no decorator. */
   private static final List<Class<?>> OWNERS =
       List.of(
@@ -41,13 +43,24 @@ final class SchedulerDecorator {
 
   private static final AtomicBoolean WARNED = new AtomicBoolean();
 
-  private SchedulerDecorator() {}
+  private SchedulerLookup() {}
 
   /** Spring applies a {@code SchedulingConfigurer} only at the end of the context's refresh. */
-  static Optional<TaskDecorator> find(ListableBeanFactory beans) {
+  static Optional<TaskDecorator> decorator(ListableBeanFactory beans) {
     return configuredScheduler(beans)
         .or(() -> schedulerBean(beans))
         .flatMap(scheduler -> read(scheduler, "taskDecorator", TaskDecorator.class));
+  }
+
+  /**
+   * Ignores a {@code SchedulingConfigurer}, because the jobs are registered before Spring applies
+   * it. A mocked scheduler returns no clock.
+   */
+  static ZoneId zone(ListableBeanFactory beans) {
+    return schedulerBean(beans)
+        .map(bean -> bean instanceof TaskScheduler scheduler ? scheduler.getClock() : null)
+        .map(Clock::getZone)
+        .orElseGet(ZoneId::systemDefault);
   }
 
   private static Optional<Object> configuredScheduler(ListableBeanFactory beans) {
@@ -80,7 +93,7 @@ final class SchedulerDecorator {
     if (!fields.isReadableProperty(field)
         && OWNERS.stream().anyMatch(owner -> owner.isInstance(fields.getWrappedInstance()))
         && WARNED.compareAndSet(false, true)) {
-      LogFactory.getLog(SchedulerDecorator.class)
+      LogFactory.getLog(SchedulerLookup.class)
           .warn(
               "Leader jobs may run without the scheduler's TaskDecorator, because %s has no field '%s' in this version of Spring. Update Election4j."
                   .formatted(fields.getWrappedClass().getName(), field));

@@ -16,19 +16,17 @@ import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 @DisplayName("The search for a scheduler's decorator")
-class SchedulerDecoratorTest {
+class SchedulerLookupTest {
   @Test
   @DisplayName(
       "A field that Spring has renamed causes one warning, and a foreign scheduler causes none")
   void renamedField() {
     List<String> warnings = new ArrayList<>();
     try (ConfigurableApplicationContext application =
-        new JobApplication(Object.class)
-            .withWarnings(SchedulerDecorator.class, warnings::add)
-            .run()) {
-      SchedulerDecorator.read(application, "taskDecorator", TaskDecorator.class);
+        new JobApplication(Object.class).withWarnings(SchedulerLookup.class, warnings::add).run()) {
+      SchedulerLookup.read(application, "taskDecorator", TaskDecorator.class);
       for (String field : List.of("taskDecorator", "renamed", "renamed")) {
-        SchedulerDecorator.read(new ThreadPoolTaskScheduler(), field, TaskDecorator.class);
+        SchedulerLookup.read(new ThreadPoolTaskScheduler(), field, TaskDecorator.class);
       }
     }
 
