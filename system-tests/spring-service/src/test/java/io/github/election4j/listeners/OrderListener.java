@@ -5,7 +5,6 @@
 package io.github.election4j.listeners;
 
 import io.github.election4j.Election;
-import io.github.election4j.OnFailure;
 import java.util.concurrent.CountDownLatch;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationContext;
@@ -50,8 +49,7 @@ class OrderListener {
           } finally {
             container().stop();
           }
-        },
-        OnFailure.retry());
+        });
   }
 
   @JmsListener(id = "orders", destination = "orders")
