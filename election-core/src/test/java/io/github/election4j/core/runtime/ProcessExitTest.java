@@ -69,7 +69,8 @@ class ProcessExitTest {
   @Test
   @DisplayName("An application's own hook can use and start members that have no hook")
   void ownHook() throws Exception {
-    assertEquals(List.of("> ran", "> started", "> refused with the remedy"), run(Story.OWN_HOOK));
+    assertEquals(
+        List.of("> ran", "> started", "> set handOverOnShutdown to false"), run(Story.OWN_HOOK));
   }
 
   enum Story {
