@@ -202,9 +202,9 @@ public final class PortRegistry {
     rejections.warnOnce(
         "listener",
         ("TLS is off and other machines can connect to %s. Any client can pose as a member, and so"
-             + " depose the leader or prevent elections. Use TLS (election.tls-cert, --tls-cert or"
-             + " SocketTransport.Builder.tls), restrict access with a firewall or a private"
-             + " network, or listen on loopback")
+                + " depose the leader or prevent elections. Use TLS (the option tls-cert, or"
+                + " SocketTransport.Builder.tls), restrict access with a firewall or a private"
+                + " network, or listen on loopback")
             .formatted(Address.text(bound)));
   }
 
