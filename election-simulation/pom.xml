@@ -59,10 +59,7 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <!--
-                StatusVerdictTest runs the command's own check. A dependency on the command would also install its
-                LoggerFinder in every simulation.
-              -->
+              <!-- StatusVerdictTest runs the command's own check. -->
               <compileSourceRoots>
                 <root>${project.basedir}/src/test/java</root>
                 <root>${project.basedir}/../election-cli/src/main/java/io/github/election4j/cli/console</root>

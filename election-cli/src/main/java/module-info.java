@@ -12,7 +12,4 @@ module io.github.election4j.cli {
   requires io.github.election4j.transport.socket;
 
   uses io.github.election4j.spi.TransportProvider;
-
-  provides System.LoggerFinder with
-      io.github.election4j.cli.console.MessageLoggers;
 }

@@ -5,6 +5,7 @@
 package io.github.election4j.cli;
 
 import io.github.election4j.cli.console.CommandLine;
+import io.github.election4j.cli.console.MessageLoggers;
 import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.demonstration.DemoSubcommand;
@@ -16,6 +17,7 @@ import io.github.election4j.cli.operator.MembersSubcommand;
 import io.github.election4j.cli.operator.RecoverSubcommand;
 import io.github.election4j.cli.operator.RetireSubcommand;
 import io.github.election4j.cli.operator.StatusSubcommand;
+import io.github.election4j.internal.log.Loggers;
 import java.util.List;
 
 public final class Main {
@@ -58,6 +60,7 @@ public final class Main {
     // Make System.err non-blocking, because loggers and the JDK write to it from threads that must
     // not block on a full pipe.
     System.setErr(terminal.messageStream());
+    Loggers.replaceWith(MessageLoggers::get);
     List<Subcommand> subcommands = subcommands(words.length == 0 ? "" : words[0]);
     System.exit(new CommandLine(subcommands, terminal, System.getenv()).run(List.of(words)));
   }

@@ -6,6 +6,7 @@ package io.github.election4j.spring;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.internal.log.Loggers;
 import io.github.election4j.transport.inmemory.ManualElection;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -24,7 +25,7 @@ final class StandaloneMember {
 
   /** Returns a member that is not eligible yet. */
   static Election start(Duration taskGrace, boolean platformThreads) {
-    System.getLogger("io.github.election4j.spring")
+    Loggers.get("io.github.election4j.spring")
         .log(
             System.Logger.Level.WARNING,
             "No election runs, because election.standalone is true. This process leads, and so does"

@@ -8,6 +8,8 @@ import java.lang.System.Logger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Finds loggers that still work while the JVM shuts down.
@@ -33,18 +35,32 @@ public final class Loggers {
 
   private static volatile Map<String, Logger> saved = Map.of();
 
+  private static volatile Optional<Function<String, Logger>> replacement = Optional.empty();
+
   private Loggers() {}
+
+  /**
+   * Sends the library's messages to other loggers than the system's. The command uses this method
+   * instead of providing a {@code System.LoggerFinder}, which would also take over the logging of
+   * any application that is linked with the command.
+   *
+   * @param loggers returns the logger for a name
+   */
+  public static void replaceWith(Function<String, Logger> loggers) {
+    replacement = Optional.of(loggers);
+  }
 
   /**
    * Returns the logger for one log message. Do not cache the logger, because a shutdown may begin
    * before the next message. This method may block, just as logging may, so call it only from a
    * thread that writes the log.
    *
-   * @param name one of the constants of this class
-   * @return the system logger, or a substitute logger during a shutdown
+   * @param name the logger's name; only the constants of this class have a substitute
+   * @return the logger from {@link #replaceWith}, or else the system logger, or a substitute logger
+   *     during a shutdown
    */
   public static Logger get(String name) {
-    Logger logger = System.getLogger(name);
+    Logger logger = replacement.orElse(System::getLogger).apply(name);
     // Check the module first, because SavedLogger cannot be loaded without java.logging.
     if (!"java.logging".equals(logger.getClass().getModule().getName())
         || !SavedLogger.isNeeded()) {

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.console;
 
+import io.github.election4j.internal.log.Loggers;
 import io.github.election4j.wire.PlainText;
 import java.text.MessageFormat;
 import java.time.Instant;
@@ -16,14 +17,11 @@ import java.util.ResourceBundle;
  * messages that merely duplicate an event are omitted: the core logs those messages to a child
  * logger, for which only warnings are enabled.
  */
-public final class MessageLoggers extends System.LoggerFinder {
+public final class MessageLoggers {
 
-  private static final String CORE = "io.github.election4j.core";
+  private MessageLoggers() {}
 
-  public MessageLoggers() {}
-
-  @Override
-  public System.Logger getLogger(String name, Module module) {
+  public static System.Logger get(String name) {
     return new MessageLogger(name);
   }
 
@@ -36,7 +34,7 @@ public final class MessageLoggers extends System.LoggerFinder {
 
     @Override
     public boolean isLoggable(Level level) {
-      Level threshold = name.equals(CORE) ? Level.INFO : Level.WARNING;
+      Level threshold = name.equals(Loggers.CORE) ? Level.INFO : Level.WARNING;
       return level != Level.OFF && level.compareTo(threshold) >= 0;
     }
 

@@ -20,8 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("replaces standard error")
 class MessageLoggersTest {
 
-  private final System.Logger logger =
-      new MessageLoggers().getLogger("some.module", MessageLoggersTest.class.getModule());
+  private final System.Logger logger = MessageLoggers.get("some.module");
 
   @Test
   @DisplayName(
@@ -54,11 +53,8 @@ class MessageLoggersTest {
     System.setErr(new PrintStream(written, true, StandardCharsets.UTF_8));
     try {
       logger.log(Level.INFO, "not written");
-      System.Logger core =
-          new MessageLoggers().getLogger("io.github.election4j.core", getClass().getModule());
-      new MessageLoggers()
-          .getLogger("io.github.election4j.core.events", getClass().getModule())
-          .log(Level.INFO, "term=7 leads");
+      System.Logger core = MessageLoggers.get("io.github.election4j.core");
+      MessageLoggers.get("io.github.election4j.core.events").log(Level.INFO, "term=7 leads");
       core.log(Level.INFO, "term=7 lease promise stretched");
       logger.log(Level.WARNING, "the {disk} is slow");
       logger.log(Level.WARNING, "{0} of {1}", "one", 2);

@@ -9,6 +9,7 @@ import io.github.election4j.core.schedule.Now;
 import io.github.election4j.core.work.ThreadTaskLauncher;
 import io.github.election4j.core.work.WorkHost;
 import io.github.election4j.internal.engine.ManualMember;
+import io.github.election4j.internal.log.Loggers;
 import io.github.election4j.wire.PlainText;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -150,8 +151,7 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
 
   /** Logs on the calling thread, because no lease depends on that thread. */
   void log(Level level, String text, Optional<Throwable> cause) {
-    System.getLogger(LOGGER)
-        .log(System.Logger.Level.valueOf(level.name()), text, cause.orElse(null));
+    Loggers.get(LOGGER).log(System.Logger.Level.valueOf(level.name()), text, cause.orElse(null));
   }
 
   @Override
