@@ -11,7 +11,7 @@ from control_plane import NAMESPACE, SERVICE_HOST, Refused
 from processes import wait_until
 from sandbox import PREVIOUS_IMAGE
 from status import PODS
-from steps import CRASH_GAP_SECONDS, FAILOVER_SLACK_SECONDS, listed
+from steps import COMMAND_CRASH_GAP_SECONDS, CRASH_GAP_SECONDS, FAILOVER_SLACK_SECONDS, listed
 
 # Several times what a bootstrap takes, and longer than a kubelet's first back-off.
 NO_LEADER_SECONDS = 20
@@ -70,7 +70,7 @@ def outage(steps):
 
     began = time.time()
     cluster.kill(1)
-    [gap, *_] = wait_until('a successor', lambda: activity.gaps(began), CRASH_GAP_SECONDS)
+    [gap, *_] = wait_until('a successor', lambda: activity.gaps(began), COMMAND_CRASH_GAP_SECONDS)
     steps.report('no API server: kill the leader', began, f'gap {gap:.2f} s; {usual:.2f} s with the API server',
                  gap <= usual + SINGLE_FAILOVER_SLACK_SECONDS)
 
@@ -170,5 +170,5 @@ def fixed_list(steps):
     began = steps.take(cluster.apply_fixed_list)
     steps.report('fixed list: first start of 3', began, f'active after {activity.first_after(began).first - began:.1f} s', met=True)
     steps.orderly('fixed list: rolling update', lambda: cluster.update('statefulset'))
-    steps.within(CRASH_GAP_SECONDS, 'fixed list: kill the leader', lambda: cluster.kill(1))
+    steps.within(COMMAND_CRASH_GAP_SECONDS, 'fixed list: kill the leader', lambda: cluster.kill(1))
     steps.first_leader('fixed list: kill all 3', lambda: cluster.kill(3))

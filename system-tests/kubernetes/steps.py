@@ -8,7 +8,9 @@ from processes import wait_until
 from sandbox import USUAL_STOP_SECONDS
 
 ORDERLY_GAP_SECONDS = 1
-BOOTSTRAP_SLACK_SECONDS = 10
+
+# Includes the 5 s for which a survivor of the old cluster delays its program.
+BOOTSTRAP_SLACK_SECONDS = 15
 
 # With the list of pods: from the last process's start of its election to an active leader.
 FIRST_LEADER_SECONDS = 5
@@ -16,6 +18,8 @@ FIRST_LEADER_SECONDS = 5
 # Covers the longest election timeout and lease of stretched times, and the start of the program.
 CRASH_GAP_SECONDS = 8
 
+# After a crash, `election run` also waits 5 s for the previous leader's program.
+COMMAND_CRASH_GAP_SECONDS = CRASH_GAP_SECONDS + 5
 # A new cluster takes its first term from the clock, which adds this much in a second. A few elections add far less.
 NEW_CLUSTER_TERMS = 100
 
@@ -96,7 +100,7 @@ class Steps:
         self.take(self.apply)
         self.cluster.kubelet.runtime.set_stop_time(SLOW_STOP_SECONDS)
         for seconds in KILL_AFTER_SECONDS:
-            self.within(CRASH_GAP_SECONDS, f'kill {seconds} s into the grace', lambda: self.cluster.kill_during_grace(seconds))
+            self.within(COMMAND_CRASH_GAP_SECONDS, f'kill {seconds} s into the grace', lambda: self.cluster.kill_during_grace(seconds))
         self.cluster.kubelet.runtime.set_stop_time(USUAL_STOP_SECONDS)
 
     def nodes(self):
@@ -104,13 +108,13 @@ class Steps:
         self.take(self.apply)
         self.orderly('3 to 9', lambda: self.cluster.scale(9))
         for node in self.cluster.kubelet.nodes:
-            self.within(CRASH_GAP_SECONDS, f'{node.name} fails, with {node.load()} of 9', lambda: self.outage(node))
+            self.within(COMMAND_CRASH_GAP_SECONDS, f'{node.name} fails, with {node.load()} of 9', lambda: self.outage(node))
 
     def outage(self, node):
         node.fail()
         time.sleep(NODE_OUTAGE_SECONDS)
         try:
-            wait_until('a leader', self.cluster.activity.current, CRASH_GAP_SECONDS)
+            wait_until('a leader', self.cluster.activity.current, COMMAND_CRASH_GAP_SECONDS)
         except TimeoutError:
             self.misses.append(f'there is no leader while {node.name} is down')
         node.recover()

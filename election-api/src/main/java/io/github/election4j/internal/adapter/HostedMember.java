@@ -4,9 +4,13 @@
  */
 package io.github.election4j.internal.adapter;
 
+import java.time.Duration;
+import java.util.OptionalLong;
+
 /**
  * The part of a running {@code Election} that the Spring starter uses to follow the life of a
- * server that carries the transport, and to choose its advice.
+ * server that carries the transport, and to choose its advice. The command uses it to keep the
+ * programs of two leaders apart.
  */
 public interface HostedMember {
 
@@ -24,4 +28,23 @@ public interface HostedMember {
    * to start, until any other replica has called or answered it.
    */
   void setAdviceIfAlone(String advice);
+
+  /**
+   * Sets how long the work of a leader can outlive its lease. After a failover, this member
+   * completes no hand-over for that long, because its successor would not wait.
+   */
+  void setFailoverWait(Duration wait);
+
+  /**
+   * Returns how much of the failover wait is left for the current leadership. The result is zero
+   * after a completed hand-over, and for the first leader of a cluster.
+   */
+  Duration failoverWaitLeft();
+
+  /**
+   * Returns the {@link System#nanoTime} at which the lease of {@code term} ends, or empty if this
+   * member has no such lease any more. Unlike {@code Leadership.remaining()}, this method also
+   * follows the renewals during a hand-over.
+   */
+  OptionalLong leaseUntilNanos(long term);
 }

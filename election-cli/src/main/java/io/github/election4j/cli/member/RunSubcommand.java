@@ -8,6 +8,7 @@ import io.github.election4j.ConfigurationException;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionException;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.cli.console.Arguments;
 import io.github.election4j.cli.console.GroupNames;
 import io.github.election4j.cli.console.LineQueue;
@@ -184,9 +185,8 @@ public final class RunSubcommand extends Subcommand {
         Optional<String> given = arguments.properties().value("id");
         Supplier<String> id = () -> given.orElseGet(() -> election.status().memberId());
         printer.setMember(id);
-        Duration heartbeatInterval =
-            Objects.requireNonNull(members.get(group)).settings().timing().heartbeatInterval();
-        program.ifPresent(toLead -> toLead.lead(group, id, election, heartbeatInterval));
+        ElectionSettings settings = Objects.requireNonNull(members.get(group)).settings();
+        program.ifPresent(toLead -> toLead.lead(group, id, election, settings));
       }
     }
 

@@ -33,7 +33,10 @@ public record SupervisorMessage(Kind kind, String group, long term, long number,
      * number} is the time at which the lease expires, and {@code text} is the member's id.
      */
     RUN,
-    /** The lease was renewed. {@code number} is the new expiry time of the lease. */
+    /**
+     * The lease was renewed, possibly during a hand-over. {@code number} is the new expiry time of
+     * the lease.
+     */
     RENEW,
     END,
     /**

@@ -12,6 +12,7 @@ import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.Member;
 import io.github.election4j.cli.console.Terminal;
+import io.github.election4j.internal.adapter.HostedMember;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.OutputStream;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -61,22 +63,28 @@ class LeaderProgramTest {
                 .start();
         LeaderProgram program =
             new LeaderProgram(plan, false, report -> {}, new Terminal(unread, unread))) {
-      program.lead("default", () -> "a", stayingActive(member, calls), Duration.ofSeconds(1));
+      program.lead(
+          "default", () -> "a", stayingActive(member, calls), Election.builder("a").settings());
 
       Await.until("it resigns", () -> calls.size() == 3, () -> calls);
       assertEquals(List.of("eligible false", "eligible true", "resign"), calls);
     }
   }
 
+  private interface Hosted extends Election, HostedMember {}
+
   /** Like a replica without a successor, the result stays active while it is ineligible. */
   private static Election stayingActive(Election member, List<String> calls) {
     return fake(
-        Election.class,
+        Hosted.class,
         (proxy, method, arguments) -> {
           switch (method.getName()) {
             case "eligible" -> calls.add("eligible " + arguments[0]);
             case "whileLeader" -> ((LeadershipTask) arguments[0]).run(endless());
             case "resign" -> calls.add("resign");
+            case "leaseUntilNanos" -> {
+              return OptionalLong.of(System.nanoTime() + Duration.ofHours(1).toNanos());
+            }
             default -> {
               return method.invoke(member, arguments);
             }
