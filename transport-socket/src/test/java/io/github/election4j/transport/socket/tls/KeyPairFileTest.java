@@ -113,7 +113,7 @@ class KeyPairFileTest {
     assertRefused("openssl pkey -inform der", file, file);
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
-    assertRefused("--tls-password", write(store, new char[1]), file);
+    assertRefused("tls-password", write(store, new char[1]), file);
   }
 
   @Test
