@@ -5,7 +5,6 @@ services:
     build: .
     entrypoint: [/opt/election/bin/election, run, --replicas, "report:7400", --replica-staleness, 2s, --allow-admin, none, --restart, --, report]
     environment:
-      - ELECTION_MINIMUM_FOUNDERS=2
       - ELECTION_GROUP=report.${COMPOSE_PROJECT_NAME}
     stop_grace_period: 30s
     restart: unless-stopped

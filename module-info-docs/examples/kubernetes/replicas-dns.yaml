@@ -43,9 +43,7 @@ spec:
           command: [/opt/election/bin/election, run, --grace, 5s, --restart, --, /usr/local/bin/report]
           env:
             - {name: ELECTION_REPLICAS, value: "report-peers:7400"}
-            # Safety: a pod that finds only itself in the name does not lead. To start with one replica, remove this.
-            # You can scale a running cluster down to one pod, but if that pod crashes, there is no leader until you start a second.
-            - {name: ELECTION_MINIMUM_FOUNDERS, value: "2"}
+            # A pod that finds only itself in the name forms no cluster. If the service may run as one replica, set ELECTION_MINIMUM_FOUNDERS to 1.
             # Safety: pods of other applications and namespaces reuse these addresses. The probes read the group too.
             - name: POD_NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}

@@ -66,6 +66,18 @@ final class FounderRules {
     }
   }
 
+  /** Requires at least a majority, because fewer voters cannot elect a leader anyway. */
+  void checkMinimumFounders(int count, List<Member> founders) {
+    long voters = founders.stream().filter(Member::voter).count();
+    if (voters > 0 && (count <= voters / 2 || count > voters)) {
+      faults.add(
+          "minimumFounders",
+          count,
+          "expected %d to %d: at least a majority of the listed voters, and at most all of them"
+              .formatted(voters / 2 + 1, voters));
+    }
+  }
+
   /**
    * Adds an error if the addresses of two members resolve to the same destination, because a single
    * process would then receive the requests for both members.

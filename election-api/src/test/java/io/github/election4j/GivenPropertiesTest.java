@@ -391,24 +391,65 @@ class GivenPropertiesTest {
       "builderFrom() passes the property 'minimum-founders' to the engine, and refuses a value"
           + " above the number of listed replicas")
   void minimumFounders() {
-    assertEquals(1, replica(builder("replicas=127.0.0.1:1")).minimumFounders());
-    assertEquals(
-        2,
-        replica(builder("replicas=127.0.0.1:1,127.0.0.1:2", "minimum-founders=2"))
-            .minimumFounders());
-    assertEquals(
-        100, replica(builder("replicas=localhost:1", "minimum-founders=100")).minimumFounders());
+    assertEquals(2, founders("replicas=127.0.0.1:1,127.0.0.1:2", "minimum-founders=2"));
+    assertEquals(100, founders("replicas=localhost:1", "minimum-founders=100"));
     assertEquals(
         List.of("minimum-founders is 2; expected at most 1, the number of addresses in replicas"),
         faults(builder("replicas=127.0.0.1:1", "minimum-founders=2")));
-    assertEquals(
-        List.of("minimum-founders is 1; expected only together with replicas"),
-        faults(builder("id=a", "state=s", "member=a=h:1", "minimum-founders=1")));
     for (int count : List.of(0, 101)) {
       assertEquals(
           List.of("minimum-founders is %d; expected 1 to 100".formatted(count)),
           faults(builder("replicas=localhost:1").minimumFounders(count)));
     }
+  }
+
+  @Test
+  @DisplayName("A replica list that can return only the caller needs two founders by default")
+  void defaultFoundersOfReplicas() {
+    assertEquals(1, founders("replicas=127.0.0.1:1"));
+    assertEquals(1, founders("replicas=localhost:1"));
+    assertEquals(1, founders("replicas=10.0.0.1:1,10.0.0.2:1", "replica-address=10.0.0.1:1"));
+    assertEquals(2, founders("replicas=app.localhost:1", "replica-address=127.0.0.1:1"));
+    ElectionBuilder supplied =
+        builder("replica-address=10.0.0.1:1", "replicas=x:1").replicas(() -> List.of("10.0.0.1:1"));
+    assertEquals(2, options(supplied).minimumFounders());
+    assertEquals(1, options(supplied.minimumFounders(1)).minimumFounders());
+  }
+
+  @Test
+  @DisplayName("A fixed list of one address beyond loopback needs minimum-founders=1")
+  void soleAddress() {
+    String[] own = {"replicas=10.0.0.1:1", "replica-address=10.0.0.1:1"};
+    List<String> faults = faults(builder(own));
+    assertEquals(1, faults.size(), faults::toString);
+    assertTrue(faults.getFirst().endsWith("set minimum-founders to 1"), faults::toString);
+    assertEquals(1, founders(own[0], own[1], "minimum-founders=1"));
+  }
+
+  @Test
+  @DisplayName("Listed members need all voters, or minimum-founders from a majority upwards")
+  void foundersOfListedMembers() {
+    String four = "member=a=h:1,b=h:2,c=h:3,d=h:4";
+    assertEquals(StartOptions.ALL_FOUNDERS, founders("id=a", "state=s", four));
+    assertEquals(3, founders("id=a", "state=s", four, "minimum-founders=3"));
+    assertEquals(4, founders("id=a", "state=s", four, "minimum-founders=4"));
+    for (int count : List.of(2, 5)) {
+      assertEquals(
+          List.of(
+              "minimum-founders is %d; expected 3 to 4: at least a majority of the listed voters, and at most all of them"
+                  .formatted(count)),
+          faults(builder("id=a", "state=s", four, "minimum-founders=" + count)));
+    }
+    assertEquals(
+        2, founders("id=a", "state=s", "member=a=h:1", "joining=true", "minimum-founders=2"));
+    assertEquals(1, faults(builder("id=a", "state=s", "member=a", "minimum-founders=2")).size());
+    ElectionBuilder expecting =
+        builder("id=a", "state=s", "member=a=h:1").expectMembers(3, List::of).minimumFounders(2);
+    assertTrue(faults(expecting).getFirst().startsWith("minimum-founders is 2; expected none"));
+  }
+
+  private static int founders(String... lines) {
+    return options(builder(lines)).minimumFounders();
   }
 
   @Test

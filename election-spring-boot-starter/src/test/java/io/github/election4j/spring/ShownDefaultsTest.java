@@ -75,15 +75,26 @@ class ShownDefaultsTest {
    */
   private static final Map<String, List<String>> PHRASES =
       Map.of(
-          "bind", List.of(),
-          "replica-address", List.of(),
-          "replica-zone", List.of(),
-          "tls-key", List.of(),
-          "timing", List.of(),
-          "replica-staleness", List.of("0ms"),
-          "task-grace", List.of("1s", "15s"),
-          "close-timeout", List.of("2s", "22.5s"),
-          "platform-threads", List.of("true"));
+          "bind",
+          List.of(),
+          "replica-address",
+          List.of(),
+          "replica-zone",
+          List.of(),
+          "minimum-founders",
+          List.of(),
+          "tls-key",
+          List.of(),
+          "timing",
+          List.of(),
+          "replica-staleness",
+          List.of("0ms"),
+          "task-grace",
+          List.of("1s", "15s"),
+          "close-timeout",
+          List.of("2s", "22.5s"),
+          "platform-threads",
+          List.of("true"));
 
   /** The words that users know for the effective values. Any other value keeps its name. */
   private static final Map<String, String> WORDS =
@@ -283,13 +294,8 @@ class ShownDefaultsTest {
           "options.replica",
           options
               .replica()
-              .map(
-                  own ->
-                      List.of(
-                          own.list().staleness(),
-                          own.zone(),
-                          own.minimumFounders(),
-                          own.choosesAddress())));
+              .map(own -> List.of(own.list().staleness(), own.zone(), own.choosesAddress())));
+
       return ServiceLoader.load(ElectionEngine.class)
           .findFirst()
           .orElseThrow()

@@ -368,6 +368,7 @@ class ReplicasTest {
     running.add(
         replica()
             .replicas(() -> started.getAndSet(true) ? addresses : first)
+            .minimumFounders(1)
             .transport(SocketTransport.builder().bind(list).build())
             .start());
 

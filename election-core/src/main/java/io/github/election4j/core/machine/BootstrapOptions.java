@@ -14,9 +14,9 @@ import io.github.election4j.wire.ConfigurationMember;
  * second cluster:
  *
  * <ul>
- *   <li>With listed founders, the member warns if a quorum of the list includes this member but no
- *       majority of the current voters. Another founder counts as a current voter only if it still
- *       has its listed address.
+ *   <li>With listed founders, the member warns if enough of them for a bootstrap, including this
+ *       member, contain no majority of the current voters. Another founder counts as a current
+ *       voter only if it still has its listed address.
  *   <li>With discovered founders, the member warns if their number is less than a majority of the
  *       current voters. A lookup may also return processes that are not voters, which the member
  *       cannot foresee. So the absence of this warning does not rule out a second cluster.
@@ -38,17 +38,16 @@ public sealed interface BootstrapOptions {
   boolean mayBeReplacingFounder(Configuration current);
 
   /**
-   * A configured list of founders. A quorum of the list bootstraps a cluster if the other founders
-   * do not reply.
+   * A configured list of founders.
    *
    * @param self the id of the member that has this list
+   * @param needed how many voters of the list bootstrap a cluster if the others do not reply
    */
-  record Listed(String self, Configuration founders, int minimumQuorum)
-      implements BootstrapOptions {
+  record Listed(String self, Configuration founders, int needed) implements BootstrapOptions {
 
     @Override
     public boolean allowMinorityBootstrap(Configuration current) {
-      int quorum = Quorum.size(founders, minimumQuorum);
+      int quorum = Quorum.size(founders, needed);
       if (current.voterCount() == 0 || !founders.isVoter(self) || quorum > founders.voterCount()) {
         return false;
       }

@@ -6,7 +6,6 @@ package io.github.election4j.core.monitor;
 
 import io.github.election4j.ElectionHealth;
 import io.github.election4j.ElectionHealth.Condition;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
@@ -14,6 +13,7 @@ import io.github.election4j.PeerStatus.Kind;
 import io.github.election4j.Role;
 import io.github.election4j.core.driver.context.Eligibility;
 import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.replicas.explain.Caution;
@@ -37,7 +37,7 @@ final class HealthCheck {
   final AdvisedCommands commands;
   private final Supplier<Member> self;
   private final long identity;
-  private final int minimumQuorum;
+  private final MachineSettings settings;
   private final Clock clock;
   private final PeerStatsTable peers;
   private final LeaderSilence leaderSilence;
@@ -56,14 +56,15 @@ final class HealthCheck {
   HealthCheck(
       Supplier<Member> self,
       long identity,
-      ElectionSettings settings,
+      String group,
+      MachineSettings settings,
       Clock clock,
       PeerStatsTable peers,
       LeaderSilence leaderSilence) {
     this.self = self;
     this.identity = identity;
-    this.minimumQuorum = settings.minimumQuorum();
-    this.commands = new AdvisedCommands(settings.group());
+    this.settings = settings;
+    this.commands = new AdvisedCommands(group);
     this.clock = clock;
     this.peers = peers;
     this.leaderSilence = leaderSilence;
@@ -188,11 +189,7 @@ final class HealthCheck {
     Configuration configuration = view.cluster().configuration();
     return view.leader().isPresent() || configuration.members().isEmpty()
         ? 0
-        : Math.max(0, needed(configuration) - answering(configuration, others));
-  }
-
-  private int needed(Configuration configuration) {
-    return Math.max(minimumQuorum, configuration.quorum());
+        : Math.max(0, settings.votersNeeded(configuration) - answering(configuration, others));
   }
 
   private int answering(Configuration configuration, List<PeerStatus> others) {
@@ -332,7 +329,7 @@ final class HealthCheck {
                 forHowLong,
                 answering(configuration, others) - unheard.size(),
                 configuration.voterCount(),
-                needed(configuration))
+                settings.votersNeeded(configuration))
         + notEligible().map(" "::concat).orElse("")
         + causes(
             view,
@@ -340,7 +337,15 @@ final class HealthCheck {
         + unheard.stream()
             .map(peer -> " " + OperatorMessages.unheard(peer))
             .collect(Collectors.joining())
+        + (awaitsFounders(view, others) ? " " + OperatorMessages.AWAITS_FOUNDERS : "")
         + progress().filter(text -> replica).map(" "::concat).orElse("");
+  }
+
+  /** Whether voters are missing for a first election that needs more than a quorum. */
+  private boolean awaitsFounders(NodeView view, List<PeerStatus> others) {
+    Configuration list = view.cluster().configuration();
+    return missingVoters(view, others) > 0
+        && settings.votersNeeded(list) > Math.max(list.quorum(), settings.minimumQuorum());
   }
 
   /** A voter that has frozen shows no trouble until a call to it has timed out. */

@@ -12,6 +12,7 @@ import io.github.election4j.ElectionStatus;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.core.monitor.Monitor;
+import io.github.election4j.core.testkit.TestOptions;
 import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerRequest;
@@ -35,7 +36,8 @@ class VirtualDiagnosisTest {
 
   private final VirtualCluster cluster =
       VirtualCluster.of(
-          Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList(), StartOptions.DEFAULTS);
+          Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList(),
+          TestOptions.minimumFounders(2));
 
   @Test
   @DisplayName(
@@ -232,5 +234,22 @@ class VirtualDiagnosisTest {
     assertTrue(
         leader.warnings.getFirst().matches("This leader paused for about (29|30)\\d\\d ms.*"),
         leader.warnings::toString);
+  }
+
+  @Test
+  @DisplayName("By default, the warning of two initial members names the third")
+  void missingFounder() {
+    List<Member> founders = Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList();
+    VirtualCluster strict = VirtualCluster.of(founders, StartOptions.DEFAULTS);
+    founders.forEach(member -> strict.crash(member.id()));
+    strict.member("a").restart();
+    strict.member("b").restart();
+    strict.pass(Duration.ofMinutes(5));
+
+    assertEquals(List.of(), strict.active());
+    List<String> warnings = strict.member("a").warnings;
+    assertTrue(
+        warnings.stream().anyMatch(line -> line.matches("No leader for .* 3 needed. c .*")),
+        warnings::toString);
   }
 }

@@ -38,7 +38,9 @@ class FoundersTest {
   /** The list that our member b was given. It has d in place of c. */
   private static final Configuration OTHERS = listOf("a", "b", "d");
 
-  static final MachineSettings SETTINGS = MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1);
+  /** Two of three may bootstrap. {@link AllFoundersTest} covers the default. */
+  static final MachineSettings SETTINGS =
+      MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1).withMinimumFounders(2);
 
   /** How long a founder with {@link #SETTINGS} waits for answers, in milliseconds. */
   static final long WAIT = 500 + 2 * MachineDriver.MIN_ELECTION;
@@ -55,7 +57,8 @@ class FoundersTest {
 
   static MachineDriver founder(Activation activation, Optional<VoteRecord> record, String... ids) {
     List<Member> members = MachineDriver.membersOf(ids);
-    return new MachineDriver(members, listOf(ids), MachineDriver.settings(activation, 1), record);
+    return new MachineDriver(
+        members, listOf(ids), MachineDriver.settings(activation, 1).withMinimumFounders(2), record);
   }
 
   private static Verdict preVote(MachineDriver asked, String from, Configuration list) {
@@ -94,8 +97,7 @@ class FoundersTest {
 
   @Test
   @DisplayName(
-      "Two of three initial members elect a leader once the wait for the third member has"
-          + " timed out")
+      "With minimumFounders 2, two of three initial members elect a leader after the contact wait")
   void twoOfThree() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT - 1);
     a.grantPreVote("b");

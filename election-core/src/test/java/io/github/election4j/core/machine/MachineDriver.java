@@ -10,6 +10,7 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.driver.VirtualCluster;
+import io.github.election4j.core.testkit.TestOptions;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
@@ -197,11 +198,18 @@ final class MachineDriver {
         activation);
   }
 
-  /** The setup for real drivers with these settings. Each message takes a millisecond. */
+  /**
+   * The setup for real drivers with these settings. Each message takes a millisecond. A majority
+   * may bootstrap, because the scripts lose the first requests.
+   */
   static VirtualCluster.Setup setup(
       MachineSettings settings, Function<String, RandomGenerator> randoms) {
     return new VirtualCluster.Setup(
-        ElectionSettings.DEFAULTS, settings, false, randoms, Duration.ofMillis(1));
+        ElectionSettings.DEFAULTS,
+        settings.withMinimumFounders(TestOptions.MAJORITY),
+        false,
+        randoms,
+        Duration.ofMillis(1));
   }
 
   // ---- driving

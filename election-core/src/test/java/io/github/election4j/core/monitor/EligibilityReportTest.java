@@ -14,6 +14,7 @@ import io.github.election4j.Role;
 import io.github.election4j.core.driver.context.Eligibility.Reason;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Lease;
+import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.ManualPlatform;
 import io.github.election4j.wire.ConfigurationId;
@@ -34,7 +35,8 @@ class EligibilityReportTest {
       new HealthCheck(
           () -> A,
           77,
-          ElectionSettings.DEFAULTS,
+          "default",
+          MachineSettings.of(ElectionSettings.DEFAULTS),
           clock,
           new PeerStatsTable(),
           new LeaderSilence(1, () -> 100, clock.nanoTime()));

@@ -15,6 +15,7 @@ import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Lease;
+import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.ManualPlatform;
 import io.github.election4j.wire.Configuration;
@@ -79,7 +80,8 @@ class HealthCheckTest {
         new HealthCheck(
             () -> Member.of("a", "place-1"),
             1,
-            ElectionSettings.DEFAULTS,
+            "default",
+            MachineSettings.of(ElectionSettings.DEFAULTS),
             clock,
             new PeerStatsTable(),
             new LeaderSilence(1, () -> 100, now));

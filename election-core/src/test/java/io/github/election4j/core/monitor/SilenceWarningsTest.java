@@ -15,6 +15,7 @@ import io.github.election4j.Role;
 import io.github.election4j.core.driver.context.Eligibility;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Lease;
+import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.machine.SlowRestart;
 import io.github.election4j.core.platform.ManualPlatform;
@@ -56,7 +57,14 @@ class SilenceWarningsTest {
   private final List<String> warnings = new ArrayList<>();
   private final List<String> infos = new ArrayList<>();
   private final HealthCheck health =
-      new HealthCheck(() -> SELF, 77, ElectionSettings.DEFAULTS, clock, peers, leader);
+      new HealthCheck(
+          () -> SELF,
+          77,
+          "default",
+          MachineSettings.of(ElectionSettings.DEFAULTS),
+          clock,
+          peers,
+          leader);
   private final SilenceWarnings silence =
       new SilenceWarnings(
           () -> SELF,

@@ -112,7 +112,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
     reports('b', Report.State.EMPTY, Optional.empty());
     search(30);
     assertEquals("", wanted());
-    assertTrue(progress.contains("minimumFounders"), progress);
+    assertTrue(progress.contains("minimum-founders"), progress);
     assertFalse(
         policy.accepts(
             cluster("aB").withId(ConfigurationId.FIRST), "b", without(Configuration.NONE)));
@@ -124,19 +124,16 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @ParameterizedTest
-  @CsvSource({"DNS_NAME, a, true", "DNS_NAME, ab, false", "FIXED_LIST, a, false"})
-  @DisplayName(
-      "A leader warns that its cluster has only one replica if the replica list is a DNS"
-          + " name, but not if the list is fixed")
-  void warnsOfClusterOfOne(ReplicaSettings.Source source, String list, boolean warns) {
-    policy = policy(source, 1);
-    listed = list;
-    reports('b', Report.State.EMPTY, Optional.empty());
+  @CsvSource({"DNS_NAME, 2, true", "SUPPLIER, 2, true", "DNS_NAME, 1, false"})
+  @DisplayName("The last replica warns if minimumFounders would leave no leader after its restart")
+  void warnsOfClusterOfOne(ReplicaSettings.Source source, int minimumFounders, boolean warns) {
+    policy = policy(source, minimumFounders);
+    listed = "a";
     search(13);
-    assertEquals(list.length(), wanted().length());
-    pass(2, time -> leading(wanted(), list.substring(1), time));
-    assertEquals(
-        warns, cautions.stream().anyMatch(each -> each.message().contains("has only one replica")));
+    assertEquals(warns ? "" : "a", wanted());
+    pass(13, time -> leading("a", "", time));
+    assertEquals(1, cautions.size(), cautions::toString);
+    assertEquals(warns, cautions.getFirst().message().contains("will leave no leader"));
   }
 
   @ParameterizedTest

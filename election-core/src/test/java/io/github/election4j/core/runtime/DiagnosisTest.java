@@ -84,11 +84,11 @@ class DiagnosisTest {
     assertContains(
         why.getMessage(),
         "no leader was known within 1 ms. No leader: ",
-        "1 of 3 voters reachable, 2 needed.",
+        "1 of 3 voters reachable, 3 needed.",
         "b (b): ",
         "c (c): ");
     ElectionStatus status = alone.status();
-    assertEquals(1, status.missingVoters());
+    assertEquals(2, status.missingVoters());
     assertTrue(status.diagnosis().isPresent());
     assertEquals(
         List.of("b", "c"), status.peers().stream().map(peer -> peer.member().id()).toList());
@@ -100,9 +100,9 @@ class DiagnosisTest {
       "Once a quorum has started, the leader's diagnosis is empty, and the first member has not"
           + " logged a warning about waiting for peers")
   void silentPeers() throws Exception {
-    Election first = start("a");
+    Election first = start("a", member("a", "a").volatileVotes().minimumFounders(2));
     Await.until("it misses a voter", () -> first.status().missingVoters() == 1, first::status);
-    start("b");
+    start("b", member("b", "b").volatileVotes().minimumFounders(2));
     Await.until(
         "who leads misses nobody, and is well",
         () ->

@@ -55,6 +55,7 @@ class ReplicaMoverTest {
     return Election.builder()
         .replicas(() -> answers.apply(lookups.getAndIncrement()))
         .replicaStaleness(Duration.ZERO)
+        .minimumFounders(1)
         .transport(network.transport())
         .timing(Timing.SHARED)
         .closeTimeout(Await.TIMEOUT)

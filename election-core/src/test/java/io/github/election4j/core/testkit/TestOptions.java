@@ -10,6 +10,9 @@ import java.time.Duration;
 /** {@link StartOptions} that differ from the defaults in the values that tests vary. */
 public final class TestOptions {
 
+  /** A {@code minimumFounders} that lets a majority of any list bootstrap a cluster. */
+  public static final int MAJORITY = 1;
+
   private TestOptions() {}
 
   public static StartOptions stretchingUpTo(Duration stretchUpTo) {
@@ -18,6 +21,15 @@ public final class TestOptions {
 
   public static StartOptions of(
       Duration yieldAfter, Duration stretchUpTo, boolean firstTermFromClock) {
+    return of(yieldAfter, stretchUpTo, firstTermFromClock, StartOptions.ALL_FOUNDERS);
+  }
+
+  public static StartOptions minimumFounders(int count) {
+    return of(Duration.ZERO, Duration.ZERO, false, count);
+  }
+
+  private static StartOptions of(
+      Duration yieldAfter, Duration stretchUpTo, boolean firstTermFromClock, int minimumFounders) {
     StartOptions defaults = StartOptions.DEFAULTS;
     return new StartOptions(
         yieldAfter,
@@ -25,6 +37,7 @@ public final class TestOptions {
         defaults.jobGrace(),
         defaults.eligible(),
         firstTermFromClock,
+        minimumFounders,
         defaults.wording(),
         defaults.replica());
   }

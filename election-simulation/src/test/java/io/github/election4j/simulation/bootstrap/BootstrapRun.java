@@ -9,6 +9,7 @@ import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Nanos;
 import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.simulation.messages.PlayedCluster;
 import io.github.election4j.simulation.messages.SimulatedNode;
 import java.util.ArrayList;
@@ -24,9 +25,9 @@ import java.util.stream.Stream;
 
 /**
  * Founders that were given other lists come up one after another, over a network that only delays.
- * Two of them are never active at once, except where no founder that both name could be asked; who
- * leads a bootstrapped cluster leads on; and where nobody does, somebody does when all are started
- * again with one list.
+ * By default, two leaders whose lists share a member are never active at once. If a majority may
+ * bootstrap, they can be where no founder that both name could be asked. Who leads a bootstrapped
+ * cluster leads on; and where nobody does, somebody does when all are started again with one list.
  */
 public final class BootstrapRun extends FoundersRun {
 
@@ -40,6 +41,7 @@ public final class BootstrapRun extends FoundersRun {
   private static final long LEADER_WITHIN = 60 * HEARTBEAT;
 
   private final BootstrapPlan lists;
+  private final int minimumFounders;
   private final Map<SimulatedNode, Long> startedAt = new HashMap<>();
   private final Map<SimulatedNode, Long> bootstrapped = new HashMap<>();
   private boolean isOneCluster;
@@ -47,18 +49,24 @@ public final class BootstrapRun extends FoundersRun {
   /** The origins of pairs of clusters that nobody could keep apart when the later one began. */
   private final Set<Set<Long>> beyondReach = new HashSet<>();
 
-  public BootstrapRun(BootstrapPlan lists) {
-    this(lists, new SplittableRandom(lists.seed()));
+  public BootstrapRun(BootstrapPlan lists, int minimumFounders) {
+    this(lists, minimumFounders, new SplittableRandom(lists.seed()));
   }
 
-  private BootstrapRun(BootstrapPlan lists, SplittableRandom random) {
+  private BootstrapRun(BootstrapPlan lists, int minimumFounders, SplittableRandom random) {
     super(lists.size(), lists.latestNanos(), random, false);
     this.lists = lists;
+    this.minimumFounders = minimumFounders;
     if (lists.slow()) {
       network().links().stream()
           .filter(link -> random.nextInt(3) == 0)
           .forEach(link -> link.slow(SLOW_LINK));
     }
+  }
+
+  @Override
+  public int minimumFounders() {
+    return minimumFounders;
   }
 
   @Override
@@ -140,8 +148,9 @@ public final class BootstrapRun extends FoundersRun {
   }
 
   /**
-   * Two clusters are excused only if no member on both lists has run for long enough to be called
-   * by the one, and to pass that on to the other.
+   * Two clusters are excused if their lists share no member. If a majority may bootstrap, they are
+   * also excused if no member on both lists has run for long enough to be called by the one, and to
+   * pass that on to the other.
    */
   private void requireApart(SimulatedNode node, SimulatedNode other) {
     Set<Long> both = Set.copyOf(List.of(originOf(node), originOf(other)));
@@ -151,7 +160,12 @@ public final class BootstrapRun extends FoundersRun {
     long enough = timeToTell();
     List<Integer> common = new ArrayList<>(lists.lists().get(node.index()));
     common.retainAll(lists.lists().get(other.index()));
-    boolean couldKnow = common.stream().anyMatch(member -> hasRunFor(enough, nodes().get(member)));
+    boolean couldKnow =
+        common.stream()
+            .anyMatch(
+                member ->
+                    minimumFounders == StartOptions.ALL_FOUNDERS
+                        || hasRunFor(enough, nodes().get(member)));
     if (isOneCluster || both.size() == 1 || couldKnow) {
       throw new Violation(
           Invariant.ONE_ACTIVE_LEADER,

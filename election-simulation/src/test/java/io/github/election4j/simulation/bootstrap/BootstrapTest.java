@@ -5,8 +5,11 @@
 package io.github.election4j.simulation.bootstrap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.core.testkit.TestOptions;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.simulation.bootstrap.BootstrapRun.BootstrapPlan;
 import io.github.election4j.simulation.checks.LongSearch;
 import java.util.Optional;
@@ -14,6 +17,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Founders that were given other lists, in every way that lists overlap and in every order of
@@ -38,7 +43,7 @@ class BootstrapTest {
     for (int founders = 2; founders <= 3; founders++) {
       for (long split = 0; split < BootstrapPlan.splits(founders); split++) {
         for (int gaps = 0; gaps < 1 << (2 * (founders - 1)); gaps++) {
-          new BootstrapRun(BootstrapPlan.of(founders, split, gaps)).run();
+          runBoth(BootstrapPlan.of(founders, split, gaps));
         }
       }
     }
@@ -56,7 +61,7 @@ class BootstrapTest {
       int founders = 4 + random.nextInt(2);
       long split = random.nextLong(BootstrapPlan.splits(founders));
       int gaps = random.nextInt(1 << (2 * (founders - 1)));
-      new BootstrapRun(BootstrapPlan.of(founders, split, gaps)).run();
+      runBoth(BootstrapPlan.of(founders, split, gaps));
     }
   }
 
@@ -68,7 +73,7 @@ class BootstrapTest {
   void four() {
     SplittableRandom random = new SplittableRandom(4);
     for (long split = 0; split < BootstrapPlan.splits(4); split += EVERY) {
-      new BootstrapRun(BootstrapPlan.of(4, split, random.nextInt(1 << 6))).run();
+      runBoth(BootstrapPlan.of(4, split, random.nextInt(1 << 6)));
     }
   }
 
@@ -77,8 +82,12 @@ class BootstrapTest {
       "The leader contacts an initial member that starts late, even while the transport resends"
           + " heartbeats to the other members")
   void lateFounderWhileHeartbeatsAreRepeated() {
-    assertEquals(Optional.empty(), new BootstrapRun(BootstrapPlan.random(492)).violation());
-    assertEquals(Optional.empty(), new BootstrapRun(BootstrapPlan.random(1067)).violation());
+    assertEquals(
+        Optional.empty(),
+        new BootstrapRun(BootstrapPlan.random(492), TestOptions.MAJORITY).violation());
+    assertEquals(
+        Optional.empty(),
+        new BootstrapRun(BootstrapPlan.random(1067), TestOptions.MAJORITY).violation());
   }
 
   @Test
@@ -89,10 +98,27 @@ class BootstrapTest {
   void anyNumber() {
     long beyondReach = 0;
     for (long seed = 1; seed <= RUNS; seed++) {
-      BootstrapRun run = new BootstrapRun(BootstrapPlan.random(seed));
+      BootstrapRun run = new BootstrapRun(BootstrapPlan.random(seed), TestOptions.MAJORITY);
       run.run();
+      new BootstrapRun(BootstrapPlan.random(seed), StartOptions.ALL_FOUNDERS).run();
       beyondReach += run.wasBeyondReach() ? 1 : 0;
     }
     assertTrue(beyondReach < RUNS / 4, beyondReach + " runs had two clusters beyond reach");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {139065059, 139130149, 139211225, 139243495})
+  @DisplayName(
+      "By default, two lists whose only common member starts late form at most one cluster")
+  void commonMemberStartsLate(long seed) {
+    BootstrapRun run = new BootstrapRun(BootstrapPlan.random(seed), StartOptions.ALL_FOUNDERS);
+
+    assertEquals(Optional.empty(), run.violation());
+    assertFalse(run.wasBeyondReach());
+  }
+
+  private static void runBoth(BootstrapPlan plan) {
+    new BootstrapRun(plan, StartOptions.ALL_FOUNDERS).run();
+    new BootstrapRun(plan, TestOptions.MAJORITY).run();
   }
 }

@@ -150,6 +150,7 @@ public final class Host {
         new ElectionMachine(
             new NodeIdentity(self, 1, identity),
             GroupDriver.machineSettings(group.settings(), drawOptions(group))
+                .withMinimumFounders(run.plan().minimumFounders())
                 .with(network.messageLimit(group.name())),
             loaded,
             Configurations.bootstrap(founders),

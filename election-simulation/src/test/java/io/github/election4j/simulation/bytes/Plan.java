@@ -11,6 +11,7 @@ import io.github.election4j.Activation;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.driver.timeouts.DelayTracker;
+import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.simulation.replicas.ReplicaPlan;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,6 +50,11 @@ public record Plan(
   /** 1 stands for fixed times. Such members refuse more than four times their promise. */
   private static final List<List<Integer>> CEILINGS =
       List.of(List.of(1), List.of(3), List.of(8), List.of(1, 8), List.of(1, 2, 8, 13));
+
+  /** Half of the plans wait for all founders, as by default. In the others a majority suffices. */
+  int minimumFounders() {
+    return faults.size() % 2 == 0 ? StartOptions.ALL_FOUNDERS : founders / 2 + 1;
+  }
 
   static Plan draw(Dice dice) {
     int members = dice.oneOf(List.of(3, 3, 4, 5));

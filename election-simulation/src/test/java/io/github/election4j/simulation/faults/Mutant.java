@@ -28,6 +28,7 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
     CLUSTER,
     COMMANDS,
     FOUNDERS,
+    ALL_FOUNDERS,
     GATHERING,
     EMPTY_START,
     SURVIVORS,

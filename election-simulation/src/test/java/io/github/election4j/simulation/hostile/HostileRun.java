@@ -8,6 +8,7 @@ import io.github.election4j.Member;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Recovery;
 import io.github.election4j.core.testkit.Invariant;
+import io.github.election4j.core.testkit.TestOptions;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.hostile.Attack.Intruder;
 import io.github.election4j.simulation.messages.Messenger;
@@ -76,6 +77,12 @@ final class HostileRun extends PlayedCluster {
     String id = intruder.isMember() ? nodes().getLast().id() : "z";
     self = new Sender(id, 1 + random.nextInt(1_000), random.nextLong());
     lies = new Lies(random.split(), founders, SETTINGS.promiseNanos(), intruder.forges());
+  }
+
+  /** A member that is the intruder does not take part in the first election. */
+  @Override
+  public int minimumFounders() {
+    return intruder.isMember() ? TestOptions.MAJORITY : super.minimumFounders();
   }
 
   @Override

@@ -62,7 +62,8 @@ public record SettingsPlan(List<MachineSettings> atFirst, List<MachineSettings> 
         settings.minimumQuorum(),
         settings.activation(),
         settings.maxPromiseNanos(),
-        settings.messageLimit());
+        settings.messageLimit(),
+        settings.minimumFounders());
   }
 
   boolean hasOneMinimumQuorum() {

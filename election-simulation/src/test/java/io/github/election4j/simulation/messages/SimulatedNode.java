@@ -214,7 +214,7 @@ public final class SimulatedNode {
     ElectionMachine machine =
         new ElectionMachine(
             identity,
-            settings(),
+            settings().withMinimumFounders(cluster.minimumFounders()),
             store.load(),
             cluster.firstConfiguration(this),
             cluster.timeouts(random.split()));

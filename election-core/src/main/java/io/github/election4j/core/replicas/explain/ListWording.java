@@ -6,16 +6,14 @@ package io.github.election4j.core.replicas.explain;
 
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.replicas.facts.Times;
-import java.util.Optional;
 
 /**
  * The remedies that depend on the kind of list.
  *
  * @param forSilence what to do about a listed address that does not answer; ends a sentence
  * @param forLongWait how to shorten the bootstrap wait
- * @param forSoleAddress a warning for a list with one address, if such a list may hide replicas
  */
-record ListWording(String forSilence, String forLongWait, Optional<String> forSoleAddress) {
+record ListWording(String forSilence, String forLongWait) {
 
   private static final String LOWER_STALENESS =
       "To shorten the wait, lower replica-staleness to the longest time by which the replica list"
@@ -29,30 +27,24 @@ record ListWording(String forSilence, String forLongWait, Optional<String> forSo
               "or start a replica at that address. Only if its process has certainly ended, stop"
                   + " all replicas and start them without that address. That loses the job records,"
                   + " so atLeastOnceWithin then repeats a finished run.",
-              LOWER_STALENESS,
-              Optional.empty());
+              LOWER_STALENESS);
       case DNS_NAME ->
           new ListWording(
               "start a replica at that address, or delete its pod or container (force the deletion only if its machine is off). Replicas still wait for an address for %d s after it has left the DNS name."
                   .formatted(leaseSeconds),
               "To avoid the wait, use a replica list that cannot lag: kubernetes:SELECTOR:PORT, or"
                   + " fixed addresses. With Docker Compose on one engine, set replica-staleness to"
-                  + " 2s, and start the JVM with -Dsun.net.inetaddr.ttl=1.",
-              Optional.of(
-                  "This cluster has only one replica, because %s has no other address. If other replicas are running, the DNS name does not list them, and each replica will become a leader. Set minimumFounders (--minimum-founders) to 2 unless one replica is intended."
-                      .formatted(settings.listName())));
+                  + " 2s, and start the JVM with -Dsun.net.inetaddr.ttl=1.");
       case PODS ->
           new ListWording(
               "start a replica at that address, or delete that pod (force the deletion only if its"
                   + " node is off). The selector must match only pods that run a replica.",
-              LOWER_STALENESS,
-              Optional.empty());
+              LOWER_STALENESS);
       case SUPPLIER ->
           new ListWording(
               "start a replica at that address, or make the supplier omit the address once its process has definitely ended. Replicas still wait for the address for %d s after that."
                   .formatted(leaseSeconds),
-              LOWER_STALENESS,
-              Optional.empty());
+              LOWER_STALENESS);
     };
   }
 }

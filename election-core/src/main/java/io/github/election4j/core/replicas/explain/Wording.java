@@ -105,8 +105,11 @@ public final class Wording {
           new Explanation("No cluster can form, because " + large.fault() + ".");
       case BootstrapDecision.TooFewAddresses few ->
           waiting(
-              "until the replica list has %d addresses, as minimumFounders requires; it has %d"
-                  .formatted(settings.minimumFounders(), few.size()));
+                  "until the replica list has %d addresses, as minimum-founders requires; it has %d"
+                      .formatted(settings.minimumFounders(), few.size()))
+              .withMoreDetails(
+                  "Start more replicas, or correct the list if it omits some. If only %d should run, set minimum-founders to %<d."
+                      .formatted(few.size()));
       case BootstrapDecision.Silent silent ->
           waitingFor(silent.addresses(), silent.total(), /* mayStart= */ true);
       case BootstrapDecision.JustOmitted at ->
@@ -310,13 +313,15 @@ public final class Wording {
               "Only %d of %d voters are reachable.".formatted(risk.runningVoters(), risk.voters());
         };
     String remedy =
-        remedies
-            .forSoleAddress()
-            .filter(warning -> risk.running() == 1 && risk.listSize() == 1)
-            .orElse(
-                Math.max(risk.running(), risk.listSize()) < FEWEST_WITH_SPARE
-                    ? "Run at least three replicas."
-                    : "Start the missing replicas.");
+        Math.max(risk.running(), risk.listSize()) < FEWEST_WITH_SPARE
+            ? "Run at least three replicas."
+            : "Start the missing replicas.";
+    if (risk.running() == 1 && risk.listSize() < settings.minimumFounders()) {
+      return new Explanation(
+          summary,
+          "A restart of this replica will leave no leader, because a new cluster needs %d replicas. Run at least three replicas, or set minimum-founders to 1 if one replica is intended."
+              .formatted(settings.minimumFounders()));
+    }
     return new Explanation(
         summary, "Another crash can leave the cluster without a leader. " + remedy);
   }
