@@ -5,7 +5,7 @@
 package io.github.election4j.cli;
 
 import io.github.election4j.cli.console.CommandLine;
-import io.github.election4j.cli.console.MessageLoggers;
+import io.github.election4j.cli.console.MessageLogger;
 import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.demonstration.DemoSubcommand;
@@ -60,7 +60,7 @@ public final class Main {
     // Make System.err non-blocking, because loggers and the JDK write to it from threads that must
     // not block on a full pipe.
     System.setErr(terminal.messageStream());
-    Loggers.replaceWith(MessageLoggers::get);
+    Loggers.replaceWith(MessageLogger::new);
     List<Subcommand> subcommands = subcommands(words.length == 0 ? "" : words[0]);
     System.exit(new CommandLine(subcommands, terminal, System.getenv()).run(List.of(words)));
   }

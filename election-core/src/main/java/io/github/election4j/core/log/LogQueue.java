@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.log;
 
+import io.github.election4j.internal.log.SharedThreads;
 import io.github.election4j.wire.PlainText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

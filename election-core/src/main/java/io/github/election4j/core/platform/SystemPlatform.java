@@ -5,7 +5,7 @@
 package io.github.election4j.core.platform;
 
 import io.github.election4j.core.log.MemberLog;
-import io.github.election4j.core.log.SharedThreads;
+import io.github.election4j.internal.log.SharedThreads;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,7 +4,7 @@
  */
 package io.github.election4j.transport.socket.io;
 
-import io.github.election4j.transport.socket.log.SharedThreads;
+import io.github.election4j.internal.log.SharedThreads;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -7,6 +7,7 @@ package io.github.election4j.transport.socket.log;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.internal.log.Loggers;
+import io.github.election4j.internal.log.SharedThreads;
 import io.github.election4j.wire.PlainText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.transport.socket.tls;
 
+import io.github.election4j.internal.log.SharedThreads;
 import io.github.election4j.transport.socket.frame.Hello;
 import io.github.election4j.transport.socket.io.Channel;
 import io.github.election4j.transport.socket.io.Clock;
@@ -11,7 +12,6 @@ import io.github.election4j.transport.socket.io.Deadline;
 import io.github.election4j.transport.socket.limit.Rejections;
 import io.github.election4j.transport.socket.log.Failures;
 import io.github.election4j.transport.socket.log.Log;
-import io.github.election4j.transport.socket.log.SharedThreads;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

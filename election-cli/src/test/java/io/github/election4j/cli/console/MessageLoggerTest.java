@@ -18,9 +18,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 @DisplayName("The loggers of the election command")
 @Isolated("replaces standard error")
-class MessageLoggersTest {
+class MessageLoggerTest {
 
-  private final System.Logger logger = MessageLoggers.get("some.module");
+  private final System.Logger logger = new MessageLogger("some.module");
 
   @Test
   @DisplayName(
@@ -53,8 +53,8 @@ class MessageLoggersTest {
     System.setErr(new PrintStream(written, true, StandardCharsets.UTF_8));
     try {
       logger.log(Level.INFO, "not written");
-      System.Logger core = MessageLoggers.get("io.github.election4j.core");
-      MessageLoggers.get("io.github.election4j.core.events").log(Level.INFO, "term=7 leads");
+      System.Logger core = new MessageLogger("io.github.election4j.core");
+      new MessageLogger("io.github.election4j.core.events").log(Level.INFO, "term=7 leads");
       core.log(Level.INFO, "term=7 lease promise stretched");
       logger.log(Level.WARNING, "the {disk} is slow");
       logger.log(Level.WARNING, "{0} of {1}", "one", 2);

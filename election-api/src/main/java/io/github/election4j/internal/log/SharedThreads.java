@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.transport.socket.log;
+package io.github.election4j.internal.log;
 
 import java.security.AccessController;
 import java.security.PrivilegedAction;
@@ -10,7 +10,8 @@ import java.security.PrivilegedAction;
 /**
  * Makes threads that keep nothing of the thread that happens to need them first. They serve several
  * elections, so they must not show one application's thread locals to another, or keep its class
- * loader alive. The class is in this package because the log needs such a thread, too.
+ * loader alive. The class is in this package because the logs of the core and of the socket
+ * transport need such a thread.
  */
 public final class SharedThreads {
 
