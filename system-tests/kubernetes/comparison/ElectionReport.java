@@ -4,7 +4,6 @@
  */
 
 import io.github.election4j.Election;
-import io.github.election4j.OnFailure;
 import java.time.Duration;
 
 /** Runs the job under Election4j, with the manifest's variables and otherwise the defaults. */
@@ -20,8 +19,7 @@ final class ElectionReport {
           while (election.runJobIfLeader("report", leadership -> Job.mark(leadership.term()))) {
             Thread.sleep(Job.PERIOD_MILLIS);
           }
-        },
-        OnFailure.retry());
+        });
     election.awaitLeader(Duration.ofDays(1));
     Job.knowsLeader();
     election.awaitStop();

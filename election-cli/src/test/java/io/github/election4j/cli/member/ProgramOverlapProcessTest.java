@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -156,6 +157,23 @@ class ProgramOverlapProcessTest {
     beginHandOver(first);
     signal("KILL", first.id());
     awaitStart(2);
+    assertEquals(List.of(), faults());
+  }
+
+  @Test
+  @DisplayName("A member that is paused during its hand-over does not blame its supervisor")
+  void pausedDuringHandOver() throws Exception {
+    Start first = startCluster(3, ENDLESS, "--grace 10m");
+    Process member = members.get(first.id());
+    beginHandOver(first);
+
+    signal("STOP", first.id());
+    awaitStart(2);
+    // The pause must last until the supervisor's report would be overdue.
+    assertFalse(member.waitFor(4, TimeUnit.SECONDS));
+    signal("CONT", first.id());
+
+    assertEquals(0, member.waitFor(), () -> lines(folder.resolve("log")).toString());
     assertEquals(List.of(), faults());
   }
 

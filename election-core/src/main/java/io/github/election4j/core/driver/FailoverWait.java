@@ -10,6 +10,7 @@ import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.PeerReply;
 import java.util.OptionalLong;
 
 /**
@@ -52,6 +53,9 @@ public final class FailoverWait {
           // Each leader rewrites the configuration under its own term.
           clusterHadLeader |=
               view.cluster().configuration().id().isNewerThan(ConfigurationId.FIRST);
+      // The first leader can be active before its configuration has reached any voter.
+      case Effect.Respond(long number, PeerReply.VoteReply vote) ->
+          clusterHadLeader |= vote.granted();
       case Effect.Announce told when told.cause() == Cause.HAND_OVER ->
           handedTerm = told.event().term();
       case Effect.Announce told when told.event() instanceof ElectionEvent.LeadershipGained ->

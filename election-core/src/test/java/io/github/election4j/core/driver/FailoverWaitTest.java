@@ -16,6 +16,11 @@ import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.ReplyHeader;
+import io.github.election4j.wire.ReplyHeader.Hints;
+import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.Verdict;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +58,18 @@ class FailoverWaitTest {
     publish(Role.LEADER, 3, LED);
     gain(3, 100);
     assertEquals(0, wait.leftNanos(100));
+  }
+
+  @Test
+  @DisplayName(
+      "A member that has voted for the first leader waits, though it never heard of the win")
+  void votedForFirstLeader() {
+    ReplyHeader header = new ReplyHeader(new Sender("a", 1, 1), 1, 1, Verdict.GRANTED, Hints.NONE);
+    wait.onEffect(new Effect.Respond(1, new PeerReply.VoteReply(header, 0)), 0);
+    publish(Role.CANDIDATE, 2, FOUNDERS);
+    gain(2, 100);
+
+    assertEquals(50, wait.leftNanos(100));
   }
 
   @Test

@@ -52,13 +52,18 @@ class ResigningJobTest {
                       ? (Object) ((long) result + skippedNanos.get())
                       : result;
                 });
+    return soleLeader(new HostRegistry(skipping), "default");
+  }
+
+  private Election soleLeader(HostRegistry process, String group) {
     Election election =
         Clusters.builder("a", Clusters.QUICK)
             .member("a", "a")
+            .group(group)
             .transport(new HangingTransport())
             .volatileVotes()
             .rehearse(false)
-            .engine(new CoreElectionEngine(new HostRegistry(skipping)))
+            .engine(new CoreElectionEngine(process))
             .start();
     closeables.add(election);
     Await.until("it leads", election::isLeader);
@@ -88,6 +93,21 @@ class ResigningJobTest {
     Await.until("a run has failed", () -> election.tasks().failing());
     assertInstanceOf(ElectionException.class, election.tasks().lastFailure().orElseThrow());
     awaitTerm(election, term + 1);
+  }
+
+  @Test
+  @DisplayName("A job's resignation in one group does not refuse the jobs of another group")
+  void groupsAreIndependent() throws Exception {
+    HostRegistry process = new HostRegistry(SystemPlatform.INSTANCE);
+    Election first = soleLeader(process, "first");
+    Election second = soleLeader(process, "second");
+    long term = first.status().term();
+
+    resignInJob(first);
+    awaitTerm(first, term + 1);
+
+    assertThrows(ElectionException.class, () -> resignInJob(first));
+    resignInJob(second);
   }
 
   @Test
