@@ -36,6 +36,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -105,6 +107,20 @@ class TlsTest {
     assertEquals(new Speaker.Proved(Set.of("b"), false), a.node.origins.element().speaker());
     assertEquals(List.of(), a.lines);
     assertEquals(List.of(), b.lines);
+  }
+
+  /** JDK 21 would put both certificates into a session ticket, which would then be too large. */
+  @Test
+  @DisplayName("Members can call each other with a certificate that names 1,300 groups")
+  void certificateOfManyGroups() throws Exception {
+    Stream<String> shards = IntStream.range(1, 1300).mapToObj("election://shard-%d/*"::formatted);
+    SocketTls shared =
+        tls("shared", Stream.concat(Stream.of(uri("*")), shards).toArray(String[]::new));
+    TlsMember a = keep(TlsMember.with("a", shared));
+    TlsMember b = keep(TlsMember.with("b", shared));
+
+    assertEquals(1, b.node.call(a.member(), 1));
+    assertEquals(2, a.node.call(b.member(), 2));
   }
 
   @Test
