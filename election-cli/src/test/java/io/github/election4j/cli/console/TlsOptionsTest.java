@@ -124,10 +124,12 @@ class TlsOptionsTest {
   @DisplayName(
       "Incomplete TLS options, a missing file and an invalid --tls-pin are each rejected"
           + " with advice on how to fix the problem")
-  void refused() {
+  void refused() throws Exception {
     String missing = folder.resolve("missing").toString();
     assertRefused("authority alone", "--tls-ca", missing);
-    assertRefused("certificate alone", "--tls-cert", missing);
+    Path issued =
+        TestAuthority.named("ours").issue("election://g/a").write(folder.resolve("a.pem"));
+    assertRefused("certificate alone", "--tls-cert", issued.toString());
     assertRefused("missing file", "--tls-cert", missing, "--tls-ca", missing);
     assertRefused(
         "missing password", "--tls-cert", missing, "--tls-password", missing, "--tls-ca", missing);

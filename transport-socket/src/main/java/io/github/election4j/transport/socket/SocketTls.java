@@ -27,6 +27,10 @@ import javax.net.ssl.SSLContext;
  * trusts or, without an authority, the fingerprints of the certificates that it trusts.
  * Alternatively, an {@link SSLContext} provides both.
  *
+ * <p>Given neither authorities nor pins, a self-signed certificate is its own authority, so all
+ * members can share one file. A renewed certificate with the same key and subject works beside the
+ * old one.
+ *
  * <p>A certificate identifies its owner by its subject alternative names:
  *
  * <ul>
@@ -46,9 +50,10 @@ import javax.net.ssl.SSLContext;
  * </ul>
  *
  * <p>The wildcard counts only as the whole id: there is none for groups, for parts of ids, or in
- * DNS names. A process with several groups needs a URI for each group, unless it uses DNS names. A
- * thousand short names take 24 KiB, and the JDK refuses certificates above 32 KiB unless {@code
- * jdk.tls.maxHandshakeMessageSize} allows more. If a member's certificate has an extended key
+ * DNS names. A process with several groups needs a URI for each group, unless it uses DNS names.
+ * The JDK refuses certificates above 32 KiB, which is about 1,300 short names, unless {@code
+ * jdk.tls.maxHandshakeMessageSize} allows more. With an {@link SSLContext} on JDK 21, that limit
+ * covers the certificates of both sides together. If a member's certificate has an extended key
  * usage, that usage must allow both {@code serverAuth} and {@code clientAuth}.
  *
  * <p>A chain expires with its earliest certificate, which may be an intermediate. The JDK does not
@@ -255,11 +260,12 @@ public final class SocketTls {
      * Creates the TLS settings, and reads the files to check that they can be used. Blocks.
      *
      * @return the settings; never null
-     * @throws IOException if a file cannot be read, or its contents cannot be used; the message
+     * @throws IOException if a file cannot be read, or its contents cannot be used, as with a
+     *     certificate that is not self-signed and has neither an authority nor a pin; the message
      *     says what to do
-     * @throws IllegalArgumentException if the certificate or the trusted certificates are missing,
-     *     if both an authority and pins are given, or if an {@link SSLContext} is given together
-     *     with a certificate, an authority or a pin
+     * @throws IllegalArgumentException if the certificate is missing, if both an authority and pins
+     *     are given, or if an {@link SSLContext} is given together with a certificate, an authority
+     *     or a pin
      */
     public SocketTls build() throws IOException {
       if (context.isPresent() == keys.isPresent()) {
@@ -273,12 +279,9 @@ public final class SocketTls {
             "a certificate authority or a pin is given together with an SSLContext; expected"
                 + " neither, because the context decides which certificates are trusted");
       }
-      if (keys.isPresent() && authority.isPresent() == !pins.isEmpty()) {
+      if (authority.isPresent() && !pins.isEmpty()) {
         throw new IllegalArgumentException(
-            authority.isPresent()
-                ? "both a certificate authority and pins are given; expected only one of them"
-                : "no certificate is trusted; expected a certificate authority, or a pin for each"
-                    + " peer's certificate");
+            "both a certificate authority and pins are given; expected only one of them");
       }
       TlsConfig config = new TlsConfig(origin(), source(), List.copyOf(files), names, tls12);
       config.read(List.of());
@@ -310,7 +313,9 @@ public final class SocketTls {
         PeerCheck check =
             trusted.isPresent()
                 ? PeerCheck.authorities(KeyPairFile.certificates(trusted.get()))
-                : PeerCheck.pins(pinned);
+                : pinned.isEmpty()
+                    ? PeerCheck.ownAuthority(pair.chain().getFirst())
+                    : PeerCheck.pins(pinned);
         return Keys.create(pair, check);
       };
     }

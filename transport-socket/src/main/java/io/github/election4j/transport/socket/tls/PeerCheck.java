@@ -59,6 +59,19 @@ public final class PeerCheck implements X509TrustManager {
         Optional.of((X509TrustManager) factory.getTrustManagers()[0]), authorities, Set.of());
   }
 
+  /** Trusts this side's self-signed certificate as an authority, and so also its renewals. */
+  public static PeerCheck ownAuthority(X509Certificate own)
+      throws GeneralSecurityException, IOException {
+    try {
+      own.verify(own.getPublicKey());
+    } catch (GeneralSecurityException signedByAnother) {
+      throw new IOException(
+          "the certificate is not self-signed; expected its authority, or a pin for each peer",
+          signedByAnother);
+    }
+    return authorities(List.of(own));
+  }
+
   /** Trusts these certificates and no other. */
   public static PeerCheck pins(Set<String> pins) {
     return new PeerCheck(Optional.empty(), List.of(), pins);

@@ -40,7 +40,8 @@ public final class TlsConfig {
    * What the keys and the trust are made from. Equal origins give the same keys.
    *
    * @param keys the absolute paths of certificate and key, or the user's context
-   * @param trust the absolute path of the authorities, or the sorted pins
+   * @param trust the absolute path of the authorities, or the sorted pins; empty if the certificate
+   *     is its own authority
    */
   public record Origin(List<?> keys, List<?> trust) {}
 
