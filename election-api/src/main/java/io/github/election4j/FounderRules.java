@@ -140,6 +140,14 @@ final class FounderRules {
     }
   }
 
+  /** Adds an error if the transport refuses to listen for this member. */
+  void checkListening(Member self) {
+    transport
+        .filter(provider -> addressFault(self.address()).isEmpty())
+        .flatMap(provider -> providers.listeningFault(provider, self.address()))
+        .ifPresent(fault -> faults.addAll(List.of(fault)));
+  }
+
   Optional<String> addressFault(String address) {
     return transport.flatMap(provider -> providers.addressFault(provider, address));
   }

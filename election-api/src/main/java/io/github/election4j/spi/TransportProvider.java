@@ -4,6 +4,7 @@
  */
 package io.github.election4j.spi;
 
+import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.internal.settings.Setting;
 import io.github.election4j.internal.settings.Settings;
 import java.io.IOException;
@@ -68,6 +69,20 @@ public interface TransportProvider {
   }
 
   /**
+   * Checks whether this transport would refuse to listen for a member, so that the builder can
+   * report the error before anything is opened. {@link #open} must refuse as well, because a
+   * wrapper does not forward this method. May block for a name lookup.
+   *
+   * @param address the member's own address, which is well-formed; not null
+   * @return the error; empty if there is none, or if the address cannot be resolved
+   * @hidden
+   */
+  @SuppressWarnings("InvalidBlockTag") // Error Prone rejects @hidden on a method.
+  default Optional<Fault> listeningFault(String address) {
+    return Optional.empty();
+  }
+
+  /**
    * Resolves addresses, so that the builder can detect two members with the same destination under
    * two names, such as {@code localhost} and {@code 127.0.0.1}. The builder calls this method for
    * the initial members of a cluster unless it has found other errors in that list. May block
@@ -90,9 +105,10 @@ public interface TransportProvider {
    * io.github.election4j.Election#builderFrom(java.util.function.Function) made from properties}
    * calls this method before anything is opened, and so does the {@code election} command. May
    * block to read files. The default implementation does not support any properties, and rejects
-   * {@code bind} and the TLS properties, so that they are not silently ignored. An override that
-   * does not support these properties should therefore also call the default implementation, for
-   * example as {@code ByteTransport.super.withProperties(properties, groups)}.
+   * {@code bind}, {@code trusted-network} and the TLS properties, so that they are not silently
+   * ignored. An override that does not support these properties should therefore also call the
+   * default implementation, for example as {@code ByteTransport.super.withProperties(properties,
+   * groups)}.
    *
    * @param properties all of the member's properties; report errors to this source; not null
    * @param groups the groups in which the member will use the transport; not null

@@ -134,16 +134,16 @@ class GoldenTest {
       run --id a --member a=h:1 --state /s --activation elected --allow-admin none --check
       run --id a --member a=h:1 --state s --config none.properties
       run --id a --member a=h:1 --state /s --check --heartbeat 60ms --restart -- job x
-      run --id a --member a=h:1 --state /s --check --timing wide --bind 0.0.0.0:1 --priority 0
+      run --id a --member a=h:1 --state /s --check --timing wide --bind 127.0.0.1:1 --priority 0
       ELECTION_MEMBERS=a=h:1,b=h:2 ELECTION_GROUP=g election run --id a --state /s --check --activation elected
-      run --id 10.0.0.1 --expect 3 --discover web:1 --state /s --check
+      run --id 10.0.0.1 --expect 3 --discover web:1 --state /s --trusted-network --check
       run --id a --joining --member a=h:1 --state /s --check --json --stop-on-eof --no-rehearsal
       run --replicas 127.0.0.1:1,127.0.0.1:2 --check
       run --replicas 127.0.0.1:1 --replica-staleness 5s --group g --group h --check -- job
       run --replicas 127.0.0.1:1 --id a --member a=h:1 --state s --joining --priority 2
       run --replicas 3
       run --replicas 127.0.0.1:1 --replica-address 127.0.0.1:2 --replica-staleness soon
-      run --replicas 127.0.0.1:1,127.0.0.1:2 --bind 0.0.0.0:2
+      run --replicas 127.0.0.1:1,127.0.0.1:2 --bind 0.0.0.0:2 --trusted-network
       run --replicas localhost:1 --replica-address 0.0.0.0
       run --id a --member a=h:1 --state s --replica-address h:1
       ELECTION_REPLICAS=h:1,h:2 ELECTION_REPLICA_ADDRESS=h:2 ELECTION_MINIMUM_FOUNDERS=2 ELECTION_REPLICA_ZONE=west election run --check

@@ -6,6 +6,7 @@ package io.github.election4j.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +17,7 @@ import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.inmemory.ManualElection;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -108,6 +110,18 @@ class ElectionAutoConfigurationTest {
           + " different indexed list")
   void textBesideAList() {
     assertRefused(alone() + list(3), "the list election.members");
+  }
+
+  /** The address is reserved for documentation, so that no machine can bind it. */
+  @Test
+  @DisplayName("Without TLS, an address beyond loopback needs election.trusted-network")
+  void trustedNetwork() {
+    String file = "election.members=a=192.0.2.1:7400\n";
+    assertRefused(file, "trusted-network is off");
+    Exception failure =
+        assertThrows(
+            RuntimeException.class, () -> run(file + "election.trusted-network=true", "").close());
+    assertInstanceOf(BindException.class, NestedExceptionUtils.getMostSpecificCause(failure));
   }
 
   /** Serves an address without a port, and reaches nobody. */

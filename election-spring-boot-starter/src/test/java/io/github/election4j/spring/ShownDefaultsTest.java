@@ -82,6 +82,7 @@ class ShownDefaultsTest {
           "replica-zone",
           List.of(),
           "minimum-founders",
+          "tls-ca",
           List.of(),
           "tls-key",
           List.of(),

@@ -48,6 +48,8 @@ public final class Providers {
    */
   private final Map<List<Object>, Map<String, Set<String>>> destinations = new HashMap<>();
 
+  private final Map<List<Object>, Optional<Fault>> listeningFaults = new HashMap<>();
+
   /** Receives the reason why no provider was chosen, as the parts of a configuration error. */
   public interface Errors {
     void add(String setting, Object value, String rule);
@@ -124,6 +126,12 @@ public final class Providers {
                 "transport '%s' failed to check it: %s".formatted(transport.name(), failure));
           }
         });
+  }
+
+  /** Asks the transport once for all groups at an address, because it may look up a name. */
+  public Optional<Fault> listeningFault(TransportProvider transport, String address) {
+    return listeningFaults.computeIfAbsent(
+        List.of(transport, address), ignored -> transport.listeningFault(address));
   }
 
   /**

@@ -16,6 +16,7 @@ import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.internal.settings.Setting;
 import io.github.election4j.internal.settings.Settings;
+import io.github.election4j.testkit.TestAuthority;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -76,6 +77,7 @@ class RunConfigTest {
         state = %s
         heartbeat = 100ms
         restart = true
+        trusted-network = true
         """
             .formatted(state));
     assertEquals(0, check(Map.of("ELECTION_GROUP", "g"), "--lease", "250ms", "--", "job", "x"));
@@ -136,12 +138,18 @@ class RunConfigTest {
     Matcher configMap =
         FILE.matcher(Files.readString(examples.resolve("kubernetes/persistent-command.yaml")));
     assertTrue(configMap.find());
-    String nightly = Files.readString(examples.resolve("systemd/nightly.properties"));
-    for (String text : List.of(nightly, configMap.group(1))) {
-      Files.writeString(file, text);
-      String id = text.contains("report-0=") ? "report-0" : "a";
-      assertEquals(0, check(Map.of(), "--id", id, "--", "job"), messages::toString);
-    }
+    TestAuthority authority = TestAuthority.named("ours");
+    Path trusted = TestAuthority.trust(folder.resolve("ca.pem"), authority);
+    Path own = authority.issue("election://nightly/*").write(folder.resolve("cluster.pem"));
+    Files.copy(examples.resolve("systemd/nightly.properties"), file);
+    Map<String, String> tls =
+        Map.of("ELECTION_TLS_CERT", own.toString(), "ELECTION_TLS_CA", trusted.toString());
+    assertEquals(0, check(tls, "--id", "a", "--", "job"), messages::toString);
+
+    // The manifest sets this variable in the pod template.
+    Map<String, String> ofPod = Map.of("ELECTION_TRUSTED_NETWORK", "true");
+    Files.writeString(file, configMap.group(1));
+    assertEquals(0, check(ofPod, "--id", "report-0", "--", "job"), messages::toString);
   }
 
   private int check(Map<String, String> environment, String... more) throws Exception {

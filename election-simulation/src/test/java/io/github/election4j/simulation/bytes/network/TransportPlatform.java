@@ -72,7 +72,7 @@ public final class TransportPlatform implements SocketPlatform {
     Address bind = Address.parse(Address.text(Network.addressOf(host)));
     return SocketProvider.of(
         new PortRegistry(this),
-        new TransportOptions(Optional.of(bind), Optional.empty(), LIMITS, Timeouts.DEFAULTS));
+        new TransportOptions(Optional.of(bind), Optional.empty(), true, LIMITS, Timeouts.DEFAULTS));
   }
 
   public Optional<SimulatedThread> latestLoop() {

@@ -4,6 +4,8 @@
  */
 package io.github.election4j.transport.socket.wiring;
 
+import io.github.election4j.ConfigurationException;
+import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.transport.socket.connection.LocalMember;
 import io.github.election4j.transport.socket.frame.Hello;
@@ -79,6 +81,12 @@ public final class PortRegistry {
         options.bind().isPresent() ? options.bind().get() : Address.read(context.self().address());
     InetSocketAddress cached = resolved.get(address.toString());
     InetSocketAddress wanted = cached != null ? cached : resolve(address);
+    // The builder has checked this too, but a name can resolve differently now, and a replica can
+    // move to another address.
+    Optional<Fault> fault = options.listeningFault(wanted);
+    if (fault.isPresent()) {
+      throw new ConfigurationException(List.of(fault.get()));
+    }
     lock.lock();
     try {
       Port port = findOrBind(address, wanted, options, local);
@@ -121,9 +129,6 @@ public final class PortRegistry {
     }
     port = bind(address, wanted, options, local);
     InetSocketAddress bound = port.localAddress();
-    if (options.tls().isEmpty() && !bound.getAddress().isLoopbackAddress()) {
-      warnOfOpenPort(bound, local.rejections());
-    }
     // The host is the wanted one, because a socket that is bound to 0.0.0.0 reports [::].
     ports.put(new InetSocketAddress(wanted.getAddress(), bound.getPort()), port);
     resolved.put(address.toString(), wanted);
@@ -196,16 +201,6 @@ public final class PortRegistry {
         : ("cannot listen on %s: not an address of this machine (%s); correct the member's id or"
                 + " address, or set the option bind, for example to 0.0.0.0:%s")
             .formatted(address, failed.getMessage(), address.port());
-  }
-
-  private static void warnOfOpenPort(InetSocketAddress bound, Rejections rejections) {
-    rejections.warnOnce(
-        "listener",
-        ("TLS is off and other machines can connect to %s. Any client can pose as a member, and so"
-                + " depose the leader or prevent elections. Use TLS (the option tls-cert, or"
-                + " SocketTransport.Builder.tls), restrict access with a firewall or a private"
-                + " network, or listen on loopback")
-            .formatted(Address.text(bound)));
   }
 
   private void leave(Port port, RequestServer member) {

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.transport.socket.wiring;
 
+import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
@@ -32,14 +33,14 @@ import java.util.Set;
 public record SocketProvider(PortRegistry registry, TransportOptions options, Rejections rejections)
     implements TransportProvider {
 
-  private static final Duration DESTINATIONS_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(1);
 
   /**
-   * The provider of one process, with its own ports and the default options, so without TLS. Its
+   * The provider of one process, with its own ports, on a trusted network without TLS. Its
    * transports are {@link NonBlockingTransport}s, and block only where the platform does.
    */
   public static SocketProvider on(SocketPlatform platform) {
-    return of(new PortRegistry(platform), TransportOptions.DEFAULTS);
+    return of(new PortRegistry(platform), TransportOptions.DEFAULTS.withTrustedNetwork(true));
   }
 
   /** A provider with new counters. */
@@ -63,12 +64,23 @@ public record SocketProvider(PortRegistry registry, TransportOptions options, Re
   }
 
   @Override
+  public Optional<Fault> listeningFault(String address) {
+    if (!options.isLimitedToLoopback()) {
+      return Optional.empty();
+    }
+    Address own = options.bind().isPresent() ? options.bind().get() : Address.parse(address);
+    return resolve(List.of(own)).getFirst().stream().findFirst().flatMap(options::listeningFault);
+  }
+
+  private List<List<InetSocketAddress>> resolve(List<Address> addresses) {
+    SocketPlatform platform = registry.platform();
+    return platform.resolver().resolveAll(addresses, Deadline.after(platform, LOOKUP_TIMEOUT));
+  }
+
+  @Override
   public Map<String, Set<String>> destinations(Collection<String> addresses) {
     List<String> texts = List.copyOf(addresses);
-    SocketPlatform platform = registry.platform();
-    Deadline deadline = Deadline.after(platform, DESTINATIONS_TIMEOUT);
-    List<List<InetSocketAddress>> found =
-        platform.resolver().resolveAll(texts.stream().map(Address::parse).toList(), deadline);
+    List<List<InetSocketAddress>> found = resolve(texts.stream().map(Address::parse).toList());
     Map<String, Set<String>> destinations = new HashMap<>();
     for (int i = 0; i < texts.size(); i++) {
       Set<String> described = new HashSet<>();
