@@ -84,12 +84,14 @@ class Cluster:
 
     def apply_java_with_tls(self):
         """Follows guide/tls.md for the manifest of a plain Java service."""
+        self.api.shell(manual.block('guide/tls.md', 'openssl req').replace('//default/', '//report.default/'))
         self.api.shell(manual.block('guide/tls.md', 'kubectl create secret'))
         objects = manual.objects(self.api, manual.JAVA_MANIFEST)
         fields = manual.parse(self.api, 'apiVersion: v1\nmetadata: {name: any}\n' + manual.block('guide/tls.md', 'secretName'))['spec']
         [added] = fields['containers']
         container = container_of(objects['Deployment'])
-        container.update(image=JAVA_IMAGE, env=container['env'] + added['env'], volumeMounts=added['volumeMounts'])
+        kept = [each for each in container['env'] if each['name'] != 'ELECTION_TRUSTED_NETWORK']
+        container.update(image=JAVA_IMAGE, env=kept + added['env'], volumeMounts=added['volumeMounts'])
         objects['Deployment']['spec']['template']['spec']['volumes'] = fields['volumes']
         self.apply_objects(objects)
 

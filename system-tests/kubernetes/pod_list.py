@@ -146,6 +146,7 @@ def role(steps):
 
 
 def upgrade(steps):
+    """The old pods get ELECTION_TRUSTED_NETWORK too: a command from before that setting ignores it, and a later one needs it."""
     cluster = steps.cluster
     objects = manual.objects(cluster.api, manual.DNS_MANIFEST)
     container_of(objects['Deployment'])['image'] = PREVIOUS_IMAGE

@@ -18,6 +18,20 @@ spec:
   maxUnavailable: 1
   selector: {matchLabels: {app: report}}
 ---
+# Safety: without TLS, whoever reaches port 7400 can take over the cluster. This policy admits only these pods to that port,
+# provided that your network plug-in enforces policies, and that no other policy opens the port. Otherwise follow guide/tls.md.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: report}
+spec:
+  podSelector: {matchLabels: {app: report}}
+  policyTypes: [Ingress]
+  ingress:
+    - from: [{podSelector: {matchLabels: {app: report}}}]
+      ports: [{port: 7400}]
+    # The service's own port, open to all. The policy closes every port that it does not list.
+    - ports: [{port: 8080}]
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: report}
@@ -59,6 +73,8 @@ spec:
           image: registry.example.org/report:1.0.0
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           env:
+            # Allows a port without TLS, which the NetworkPolicy must close to others.
+            - {name: ELECTION_TRUSTED_NETWORK, value: "true"}
             - name: ELECTION_ID
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: ELECTION_MEMBERS

@@ -10,6 +10,19 @@ spec:
   selector: {app: report}
   ports: [{name: election, port: 7400}]
 ---
+# Safety: without TLS, whoever reaches port 7400 can take over the cluster. This policy admits only these pods to that port,
+# provided that your network plug-in enforces policies, and that no other policy opens the port. Otherwise follow guide/tls.md.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: report}
+spec:
+  podSelector: {matchLabels: {app: report}}
+  policyTypes: [Ingress]
+  ingress:
+    - from: [{podSelector: {matchLabels: {app: report}}}]
+      ports: [{port: 7400}]
+    # The policy closes every port that it does not list, so add a rule for each port that your program serves.
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: report}
@@ -43,6 +56,8 @@ spec:
           # Without --bind (ELECTION_BIND in a Java service), a new pod would exit until the DNS caches have its address.
           command: [/opt/election/bin/election, run, --bind, "0.0.0.0:7400", --grace, 5s, --restart, --, /usr/local/bin/report]
           env:
+            # Allows a port without TLS, which the NetworkPolicy must close to others.
+            - {name: ELECTION_TRUSTED_NETWORK, value: "true"}
             - {name: ELECTION_REPLICAS, value: "report-0.report-peers:7400,report-1.report-peers:7400,report-2.report-peers:7400"}
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}

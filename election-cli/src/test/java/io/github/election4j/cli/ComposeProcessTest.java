@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.ElectionImage.Result;
 import io.github.election4j.cli.testkit.Manual;
+import io.github.election4j.cli.testkit.Shell;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @DisplayName("The manual's Docker Compose files for replicas")
 @Tag("thorough")
-@EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh, and several loopback addresses")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh, openssl, and several loopback addresses")
 class ComposeProcessTest {
 
   private static final Path TOOLS = Path.of(System.getProperty("java.home"), "bin");
@@ -160,8 +161,11 @@ class ComposeProcessTest {
    * arguments.
    */
   private List<String> readService(String text) throws Exception {
+    new Shell(folder).run(Manual.certificateCommand("report.shop"));
     service =
-        text.replace(":7400", ":" + FreePorts.next()).replace("${COMPOSE_PROJECT_NAME}", "shop");
+        text.replace(":7400", ":" + FreePorts.next())
+            .replace("${COMPOSE_PROJECT_NAME}", "shop")
+            .replace("/run/secrets", folder.toString());
     Matcher command = COMMAND.matcher(service);
     assertTrue(command.find(), service);
     return new ArrayList<>(List.of(command.group(1).replace("\"", "").split(", ")));

@@ -4,20 +4,27 @@
  */
 package io.github.election4j.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.Manual;
 import io.github.election4j.cli.testkit.Replicas;
 import io.github.election4j.cli.testkit.Shell;
+import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.SocketTls;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The commands in the manual's TLS guide")
 @Tag("thorough")
@@ -36,19 +44,20 @@ class TlsGuideProcessTest {
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final String PAGE = "guide/tls.md";
+  private static final Pattern ADDRESS = Pattern.compile("10\\.0\\.0\\.\\d:7400");
   private static final Pattern VARIABLE =
       Pattern.compile("\\{name: (ELECTION_(?:GROUP|TLS_\\w+)), value: \"?(.+?)\"?}");
 
   /**
-   * A {@code kubectl} stub that writes a Secret's files into the folder NAMESPACE/NAME, with the
-   * same layout as in a pod's volume.
+   * A {@code kubectl} stub that writes a Secret's files into a folder of its name, with the same
+   * layout as in a pod's volume.
    */
   private static final String KUBECTL =
       """
       kubectl() {
         test "$1 $2 $3" = 'create secret generic'
-        secret=${5#--namespace=}/$4
-        shift 5
+        secret=$4
+        shift 4
         mkdir -p "$secret/..data"
         for option; do
           file=${option#--from-file=}
@@ -58,7 +67,79 @@ class TlsGuideProcessTest {
       }
       """;
 
+  private final Map<String, ElectionImage> members = new HashMap<>();
+
   @TempDir private Path folder;
+
+  @AfterEach
+  void endMembers() {
+    members.values().forEach(ElectionImage::close);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"default", "one,two"})
+  @DisplayName(
+      "The guide's one file and one setting give a cluster, which accepts a renewal with the same"
+          + " key and rejects a file with another key")
+  void oneFile(String groups) throws Exception {
+    Shell shell = new Shell(folder);
+    String create = Manual.certificateCommand(groups.split(",", -1));
+    shell.run(create);
+    assertEquals("600\n", shell.run("stat -c %a cluster.pem"));
+    List<String> lines = Manual.block(PAGE, "export ELECTION_TLS_CERT").lines().toList();
+    String export =
+        "%s ELECTION_GROUP=%s\n"
+            .formatted(
+                ADDRESS.matcher(lines.getFirst()).replaceAll(any -> FreePorts.nextAddress()),
+                groups);
+    String status = "until %s; do sleep 0.5; done".formatted(lines.getLast());
+    for (String id : List.of("a", "b", "c")) {
+      start(id, folder, export + "exec " + lines.get(1));
+    }
+    shell.run(export + status);
+
+    Path renewed = Files.createDirectory(folder.resolve("renewed"));
+    String added = Manual.certificateCommand((groups + ",added").split(",", -1));
+    new Shell(renewed).run(added.replaceFirst("-newkey ec -pkeyopt \\S+", "-key ../cluster.pem"));
+    members.get("c").close();
+    start("c", renewed, export + "exec " + lines.get(1));
+    shell.run(export + status);
+    new Shell(renewed).run(export + status);
+
+    Shell stranger = new Shell(Files.createDirectory(folder.resolve("stranger")));
+    String answer = stranger.run(create + export + "! " + lines.getLast() + " 2>&1");
+    assertTrue(answer.contains("certificate"), answer);
+  }
+
+  /** Runs the guide's commands for a member, in the folder that has its {@code cluster.pem}. */
+  private void start(String id, Path directory, String commands) throws IOException {
+    String options =
+        "--id %s --state '%s' %s"
+            .formatted(id, folder.resolve(id), String.join(" ", StallProof.OPTIONS));
+    String script =
+        commands
+            .replace(
+                "exec election",
+                "exec '%s'".formatted(ElectionImage.image().resolve("bin/election")))
+            .replace("--id a --state /var/lib/election", options);
+    members.put(
+        id,
+        ElectionImage.start(new ProcessBuilder("sh", "-c", script).directory(directory.toFile())));
+  }
+
+  @Test
+  @DisplayName("Without TLS, a host name is refused if it resolves to an address beyond loopback")
+  void resolvedAddressDecides() throws Exception {
+    Files.writeString(folder.resolve("hosts"), "127.0.1.1 near\n192.0.2.1 far\n");
+    String check =
+        "ELECTION_JAVA_OPTIONS=-Djdk.net.hosts.file=hosts election run --check --id a --state state"
+            + " --member a=%s:7400";
+    Shell shell = new Shell(folder);
+
+    shell.run(check.formatted("near"));
+    String refusal = shell.run("! " + check.formatted("far") + " 2>&1");
+    assertTrue(refusal.contains("--trusted-network"), refusal);
+  }
 
   @Test
   @DisplayName(
@@ -80,17 +161,16 @@ class TlsGuideProcessTest {
       "Replicas that use the Kubernetes Secret from the TLS guide elect a leader, and fail"
           + " over when that leader stops")
   void secretServesAllReplicas(String manifest, String namespace) throws Exception {
-    String commands = Manual.block(PAGE, "kubectl create secret");
-    new Shell(folder).run(KUBECTL + commands.replace("=default\n", "=" + namespace + "\n"));
     Map<String, String> variables = variables(manifest, namespace);
     String group = variables.get("ELECTION_GROUP");
-    SocketTls tls =
-        SocketTls.builder()
-            .certificate(
-                Path.of(variables.get("ELECTION_TLS_CERT")),
-                Path.of(variables.get("ELECTION_TLS_KEY")))
-            .authority(Path.of(variables.get("ELECTION_TLS_CA")))
-            .build();
+    new Shell(folder)
+        .run(
+            Manual.certificateCommand("report." + namespace)
+                + KUBECTL
+                + Manual.block(PAGE, "kubectl create secret"));
+    Path file = Path.of(variables.get("ELECTION_TLS_CERT"));
+    SocketTls tls = SocketTls.builder().certificate(file, file).build();
+
     try (Replicas replicas =
         new Replicas(
             (address, builder) ->
@@ -109,7 +189,7 @@ class TlsGuideProcessTest {
   private Map<String, String> variables(String manifest, String namespace) throws IOException {
     String fields = Manual.block(PAGE, "secretName");
     String mount = find("mountPath: ([^,}]+)", fields);
-    Path secret = folder.resolve(namespace).resolve(find("secretName: ([^,}]+)", fields));
+    Path secret = folder.resolve(find("secretName: ([^,}]+)", fields));
     String pod = Manual.read("examples/kubernetes/" + manifest) + fields;
     return VARIABLE
         .matcher(pod.replace("$(POD_NAMESPACE)", namespace).replace(mount, secret.toString()))

@@ -320,7 +320,10 @@ class RecipesTest {
   @CsvSource({"ini, Environment=", "yaml, '- '"})
   @DisplayName(
       "The environment variables in the manual's systemd unit and Compose file start a member")
-  void variables(String language, String prefix) throws IOException {
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh and openssl")
+  void variables(String language, String prefix) throws Exception {
+    String create = MarkdownBlock.find(Path.of("guide/tls.md"), "openssl req").text();
+    run(language.equals("yaml") ? create.replace("//default/", "//report.shop/") : create);
     String address = FreePorts.nextAddress();
     String unused = FreePorts.nextAddress();
     Pattern assignment = Pattern.compile(prefix + "(ELECTION_\\w+)=(.*)");
@@ -335,7 +338,9 @@ class RecipesTest {
                 .replaceAll("10\\.0\\.0\\.1:7400.*", address)
                 .replaceAll("report:7400.*", address + "," + unused)
                 .replace("${COMPOSE_PROJECT_NAME}", "shop")
-                .replace("/var/lib/report", folder.toString());
+                .replaceAll(
+                    "/var/lib/report|/etc/report|/run/secrets",
+                    Matcher.quoteReplacement(folder.toString()));
         assignment.matcher(text).results().forEach(it -> variables.put(it.group(1), it.group(2)));
       }
     }
@@ -415,7 +420,7 @@ class RecipesTest {
   void proxies() throws Exception {
     List<String> workloads =
         allManifests().stream().filter(text -> text.contains("\n  template:\n")).toList();
-    assertEquals(examples("kubernetes", ".yaml").size(), workloads.size());
+    assertEquals(clusterManifests().size(), workloads.size());
     for (String workload : workloads) {
       for (String annotation : MESH_EXCLUSIONS) {
         assertTrue(workload.contains(annotation + ": \"7400\"\n"), annotation + "\n" + workload);
@@ -444,6 +449,66 @@ class RecipesTest {
           manifest.contains("{name: ELECTION_GROUP, value: \"report.$(POD_NAMESPACE)\"}"),
           manifest);
     }
+  }
+
+  @Test
+  @DisplayName(
+      "Each Kubernetes manifest trusts the network in its pod template, beside a NetworkPolicy that"
+          + " admits only its own pods to the port")
+  void networkPolicies() throws IOException {
+    String rule =
+        "- from: [{podSelector: {matchLabels: {app: report}}}]\n      ports: [{port: 7400}]\n";
+    for (Path file : clusterManifests()) {
+      String text = Files.readString(file);
+      String template = text.substring(text.indexOf("\n  template:\n"));
+      assertTrue(template.contains("{name: ELECTION_TRUSTED_NETWORK, value: \"true\"}"), text);
+      assertTrue(text.contains("kind: NetworkPolicy\n") && text.contains(rule), text);
+    }
+  }
+
+  @Test
+  @DisplayName("The pod for a recovery mounts a claim of the StatefulSets where their pods do")
+  void recoveryPod() throws IOException {
+    String mount = "{name: state, mountPath: /var/lib/report}";
+    String pod = Files.readString(EXAMPLES.resolve("kubernetes/recover.yaml"));
+    assertTrue(pod.contains(mount) && pod.contains("{claimName: state-report-0}"), pod);
+    for (String name : List.of("persistent-command.yaml", "persistent-spring.yaml")) {
+      String text = Files.readString(EXAMPLES.resolve("kubernetes").resolve(name));
+      assertTrue(text.contains(mount) && text.contains("- metadata: {name: state}"), name);
+    }
+  }
+
+  @Test
+  @DisplayName("Each example that starts a member beyond loopback has TLS or trusts the network")
+  void beyondLoopback() throws IOException {
+    Pattern remote = Pattern.compile("10\\.0\\.0\\.\\d:|[\"=](kubernetes:|report:7400|a:7400)");
+    Pattern start =
+        Pattern.compile(
+            "(?m)^election run .*|Election\\.builder\\(|^\\S*state"
+                + " =|ELECTION_(STATE|REPLICAS)=|build: ");
+    Pattern tls = Pattern.compile("tls-cert|ELECTION_TLS_CERT|trustedNetwork\\(true\\)");
+    List<String> texts = new ArrayList<>(texts("yaml", "compose", examples("docker", ".yaml")));
+    texts.addAll(texts("properties", "", examples("systemd", ".properties")));
+    for (String language : List.of("sh", "java", "ini")) {
+      MarkdownBlock.all(language).forEach(block -> texts.add(block.text()));
+    }
+    List<String> refused =
+        texts.stream()
+            .filter(text -> remote.matcher(text).find() && !tls.matcher(text).find())
+            .filter(
+                text ->
+                    start
+                        .matcher(text)
+                        .results()
+                        .anyMatch(it -> !it.group().contains("--trusted-network")))
+            .toList();
+    assertEquals(List.of(), refused);
+  }
+
+  private static List<Path> clusterManifests() {
+    return examples("kubernetes", ".yaml").stream()
+        .filter(file -> !file.endsWith("recover.yaml"))
+        .toList();
   }
 
   /** The objects of Kubernetes in the pages and the examples. */

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads the manual's pages and examples, given their paths relative to {@code module-info-docs}.
@@ -40,5 +41,12 @@ public final class Manual {
             .toList();
     assertEquals(1, blocks.size(), () -> "blocks of %s with %s".formatted(page, text));
     return blocks.getFirst();
+  }
+
+  /** Returns the TLS guide's command that creates {@code cluster.pem}, for the given groups. */
+  public static String certificateCommand(String... groups) throws IOException {
+    String names =
+        String.join(",", Stream.of(groups).map("URI:election://%s/*"::formatted).toList());
+    return block("guide/tls.md", "openssl req").replace("URI:election://default/*", names);
   }
 }

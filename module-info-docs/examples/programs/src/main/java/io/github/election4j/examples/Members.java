@@ -10,7 +10,9 @@ import io.github.election4j.ElectionBuilder;
 /**
  * Reads the arguments of all programs in this package: the program's own id, then each member.
  *
- * <pre>{@code a  a=10.0.0.1:7400  b=10.0.0.2:7400  c=10.0.0.3:7400}</pre>
+ * <pre>{@code a  a=127.0.0.1:7401  b=127.0.0.1:7402  c=127.0.0.1:7403}</pre>
+ *
+ * <p>On several machines, also give the builder a {@code SocketTransport} with TLS.
  */
 final class Members {
 

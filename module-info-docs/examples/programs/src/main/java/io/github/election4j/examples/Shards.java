@@ -52,7 +52,9 @@ final class Shards implements AutoCloseable {
   }
 
   /**
-   * Takes its own id, then each member: {@code a a=10.0.0.1:7400 b=10.0.0.2:7400 c=10.0.0.3:7400}.
+   * Takes its own id, then each member: {@code a a=127.0.0.1:7401 b=127.0.0.1:7402}. Start each
+   * process in its own folder. On several machines, {@link #builder} needs a {@code
+   * SocketTransport} with TLS.
    */
   public static void main(String... words) throws InterruptedException {
     List<Member> machines =
