@@ -105,7 +105,8 @@ class SharedPortTest {
         new Rejections(new Log(new LineLogger(new ArrayList<>()), Runnable::run), Clock.SYSTEM);
     for (String bind : List.of("0.0.0.0:7400", "localhost:7401")) {
       Member member = Member.of("a", "127.0.0.1:" + Address.parse(bind).port());
-      TransportOptions options = TransportOptions.DEFAULTS.withBind(Address.parse(bind));
+      TransportOptions options =
+          TransportOptions.DEFAULTS.withBind(Address.parse(bind)).withTrustedNetwork(true);
       SocketTransport provider =
           new SocketTransport(new SocketProvider(ports, options, rejections));
       try (Node one = Node.serve(provider, "x", member, 1);
