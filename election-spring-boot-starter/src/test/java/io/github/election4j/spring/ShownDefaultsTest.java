@@ -74,28 +74,18 @@ class ShownDefaultsTest {
    * and nothing is compared.
    */
   private static final Map<String, List<String>> PHRASES =
-      Map.of(
-          "bind",
-          List.of(),
-          "replica-address",
-          List.of(),
-          "replica-zone",
-          List.of(),
-          "minimum-founders",
-          "tls-ca",
-          List.of(),
-          "tls-key",
-          List.of(),
-          "timing",
-          List.of(),
-          "replica-staleness",
-          List.of("0ms"),
-          "task-grace",
-          List.of("1s", "15s"),
-          "close-timeout",
-          List.of("2s", "22.5s"),
-          "platform-threads",
-          List.of("true"));
+      Map.ofEntries(
+          Map.entry("bind", List.of()),
+          Map.entry("replica-address", List.of()),
+          Map.entry("replica-zone", List.of()),
+          Map.entry("minimum-founders", List.of()),
+          Map.entry("tls-ca", List.of()),
+          Map.entry("tls-key", List.of()),
+          Map.entry("timing", List.of()),
+          Map.entry("replica-staleness", List.of("0ms")),
+          Map.entry("task-grace", List.of("1s", "15s")),
+          Map.entry("close-timeout", List.of("2s", "22.5s")),
+          Map.entry("platform-threads", List.of("true")));
 
   /** The words that users know for the effective values. Any other value keeps its name. */
   private static final Map<String, String> WORDS =
