@@ -61,10 +61,6 @@ class ShownDefaultsTest {
    */
   private static final Map<String, Set<String>> EXCEPTIONS =
       Map.of(
-          "heartbeat", Set.of("election-timeout", "lease", "rpc-timeout", "stretch-up-to"),
-          "election-timeout", Set.of("heartbeat", "stretch-up-to"),
-          "lease", Set.of("heartbeat", "election-timeout", "stretch-up-to"),
-          "rpc-timeout", Set.of("heartbeat", "election-timeout", "stretch-up-to"),
           "task-grace", Set.of(JOBS, "close-timeout"),
           "close-timeout", Set.of(JOBS));
 
@@ -117,12 +113,6 @@ class ShownDefaultsTest {
 
     boolean isPhrase() {
       return byDefault.contains(" ");
-    }
-
-    /** The description, with that of the timing if it refers to it. */
-    String fullDescription() {
-      boolean refers = description.matches(".*\\(see \\S*timing\\).*");
-      return description + (refers ? Settings.named("timing").orElseThrow().help() : "");
     }
 
     /** A reader takes a switch without a default to be off. */
@@ -187,7 +177,7 @@ class ShownDefaultsTest {
     assertEquals(new TreeSet<>(EXCEPTIONS.getOrDefault(key, Set.of())), changed, shown::toString);
     assertEquals(
         List.of(),
-        changed.stream().filter(word -> !shown.fullDescription().contains(word)).toList(),
+        changed.stream().filter(word -> !shown.description().contains(word)).toList(),
         () -> shown + ": the description does not say that these change");
   }
 

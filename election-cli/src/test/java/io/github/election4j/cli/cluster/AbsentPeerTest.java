@@ -5,6 +5,7 @@
 package io.github.election4j.cli.cluster;
 
 import io.github.election4j.Election;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
 import io.github.election4j.cli.testkit.CapturedLog;
@@ -40,6 +41,7 @@ class AbsentPeerTest {
             (id, member) ->
                 member
                     .transport(new SocketTransport())
+                    .timing(ElectionSettings.Timing.LOCAL)
                     .heartbeatInterval(Duration.ofMillis(50))
                     .electionTimeout(Duration.ofMillis(300), Duration.ofMillis(400))
                     .lease(Duration.ofMillis(300)))) {

@@ -6,6 +6,7 @@ package io.github.election4j.cli.cluster;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
@@ -97,6 +98,7 @@ final class ThreeMembers implements AutoCloseable {
         Election.builder(id)
             .members(known)
             .stateDirectory(state)
+            .timing(ElectionSettings.Timing.LOCAL)
             .heartbeatInterval(HEARTBEAT)
             .electionTimeout(Duration.ofSeconds(1), MAX_PROMISE)
             .lease(Duration.ofSeconds(1));

@@ -42,13 +42,14 @@ class RunOptionsTest {
   @CsvSource({
     "--drift 0.1, 2000",
     "--timing local, 150",
-    "--lease 600ms, 600",
+    "--lease 600ms, 2000",
+    "--timing local --lease 600ms, 600",
     "--stretch-up-to shared, 500",
     "--timing wide --stretch-up-to 9s, 9000"
   })
   @DisplayName(
       "Adaptive timeouts grow up to --stretch-up-to (2 s by default), and stay fixed if only"
-          + " --timing or --lease is given")
+          + " --timing is given")
   void ceiling(String options, long millis) throws UsageException {
     String words = "--id a --member a=127.0.0.1:1 --state unused " + options;
     Arguments arguments = RunOptions.all().parse(List.of(words.split(" ")), Map.of());

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionHealth;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.cli.console.CommandLine;
@@ -87,6 +88,7 @@ class GatesTest {
         .transport("socket")
         .stateDirectory(folder.resolve(disk))
         .priority(PRIORITY)
+        .timing(ElectionSettings.Timing.LOCAL)
         .electionTimeout(Duration.ofMillis(800), Duration.ofMillis(1200))
         .lease(Duration.ofMillis(800));
   }

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
@@ -95,6 +96,7 @@ class StatusSubcommandTest {
             .volatileVotes()
             // A close that times out returns before the port is free for a restart.
             .closeTimeout(Await.TIMEOUT)
+            .timing(ElectionSettings.Timing.LOCAL)
             .electionTimeout(Duration.ofMillis(800), Duration.ofMillis(1200))
             .lease(Duration.ofMillis(800));
     addresses.forEach(builder::member);

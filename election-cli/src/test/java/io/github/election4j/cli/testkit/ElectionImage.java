@@ -41,7 +41,15 @@ public final class ElectionImage implements AutoCloseable {
    * lease, so a test that requires a stable leader must use {@link StallProof#OPTIONS}.
    */
   public static final List<String> SLOW_TIMING =
-      List.of("--heartbeat", "200ms", "--election-timeout", "1s..2s", "--lease", "1s");
+      List.of(
+          "--timing",
+          "local",
+          "--heartbeat",
+          "200ms",
+          "--election-timeout",
+          "1s..2s",
+          "--lease",
+          "1s");
 
   private final Process process;
   private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();

@@ -98,7 +98,7 @@ final class LatencyWarnings {
    * Names the pause, and advises a longer lease unless that lease would make a failover too slow. A
    * higher ceiling would not help, because the lease is stretched only after a delay. The advice
    * has all four settings, because the builder refuses an election timeout or a ceiling below the
-   * lease, and an unset heartbeat interval would grow with the lease. The interval stays at the
+   * lease, and a preset's heartbeat interval would grow with the lease. The interval stays at the
    * configured {@code heartbeat}, so that members with the old settings do not time out during a
    * rolling restart.
    */

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionEvent.Warning;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
@@ -118,6 +119,7 @@ class DiagnosisTest {
   private ElectionBuilder steady(String id, String address) {
     return member(id, address)
         .stateDirectory(directory.resolve(id))
+        .timing(ElectionSettings.Timing.LOCAL)
         .electionTimeout(Duration.ofMillis(500), Duration.ofMillis(600))
         .lease(Duration.ofMillis(500));
   }

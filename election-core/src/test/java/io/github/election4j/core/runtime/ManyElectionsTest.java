@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionBuilder;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.NotLeaderException;
 import io.github.election4j.testkit.Await;
@@ -65,6 +66,7 @@ class ManyElectionsTest {
 
   private static void fast(ElectionBuilder builder) {
     builder
+        .timing(ElectionSettings.Timing.LOCAL)
         .heartbeatInterval(Duration.ofMillis(5))
         .electionTimeout(Duration.ofMillis(20), Duration.ofMillis(40))
         .lease(Duration.ofMillis(20))

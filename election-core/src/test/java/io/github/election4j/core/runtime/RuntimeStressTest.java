@@ -12,6 +12,7 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionException;
 import io.github.election4j.ElectionListener;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
@@ -122,6 +123,7 @@ class RuntimeStressTest {
 
   private static void configure(ElectionBuilder builder) {
     builder
+        .timing(ElectionSettings.Timing.LOCAL)
         .heartbeatInterval(Duration.ofMillis(10))
         .electionTimeout(Duration.ofMillis(50), Duration.ofMillis(100))
         .lease(Duration.ofMillis(50))
