@@ -16,6 +16,7 @@ import io.github.election4j.core.driver.VirtualMember;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.runtime.StatusQueries;
 import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.internal.report.StatusFlag;
 import io.github.election4j.wire.VoteRecord;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -30,6 +31,8 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Ties the verdict of {@code election status --all} to the truth. Real members suffer random faults
@@ -37,8 +40,8 @@ import org.junit.jupiter.api.Test;
  * passes, the seed is run again for each member, and that member is stopped.
  *
  * <p>The exceptions are those of the manual: the check cannot see a broken link between two
- * followers, or may not ask the only member that knows a directory to be a copy. The test is in the
- * command's package, because the check is not public.
+ * followers, or a restored directory that no answer reveals. The test is in the command's package,
+ * because the check is not public.
  */
 @DisplayName("The verdict of election status --all")
 class StatusVerdictTest {
@@ -67,14 +70,7 @@ class StatusVerdictTest {
       Story story = new Story(seed);
       if (story.passesCheck()) {
         passed++;
-        for (Member victim : story.members) {
-          if (story.passesWithLateReportOf(victim)) {
-            wrong.add("seed %d passes without the report of %s".formatted(seed, victim.id()));
-          }
-          if (!new Story(seed).survivesStopOf(victim.id())) {
-            wrong.add("seed %d, stop of %s after %s".formatted(seed, victim.id(), story.faults));
-          }
-        }
+        wrong.addAll(errorsOfPass(seed, story));
       } else if (story.isHarmless) {
         wrong.add("seed %d fails the check after %s".formatted(seed, story.faults));
       }
@@ -83,6 +79,33 @@ class StatusVerdictTest {
     assertEquals(List.of(), wrong);
     assertTrue(
         passed > SEEDS / 5 && passed < SEEDS * 4 / 5, "the check passed " + passed + " times");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {138047659, 138050045, 138052668, 138057924})
+  @DisplayName("The check may pass with a restored directory that no answer reveals")
+  void hiddenCopy(long seed) {
+    Story story = new Story(seed);
+
+    assertTrue(story.passesCheck());
+    assertEquals(List.of(), errorsOfPass(seed, story));
+  }
+
+  /** Returns the reasons why the check should not have passed. */
+  private static List<String> errorsOfPass(long seed, Story story) {
+    List<String> hiddenCopies = story.hiddenCopies();
+    List<String> wrong = new ArrayList<>();
+    for (Member victim : story.members) {
+      if (story.passesWithLateReportOf(victim)) {
+        wrong.add("seed %d passes without the report of %s".formatted(seed, victim.id()));
+      }
+      // The other voters may refuse a copy when they need its vote.
+      boolean mustSurvive = hiddenCopies.stream().allMatch(victim.id()::equals);
+      if (!new Story(seed).survivesStopOf(victim.id()) && mustSurvive) {
+        wrong.add("seed %d, stop of %s after %s".formatted(seed, victim.id(), story.faults));
+      }
+    }
+    return wrong;
   }
 
   @Test
@@ -113,7 +136,7 @@ class StatusVerdictTest {
     boolean isHarmless;
 
     private final SplittableRandom random;
-    private boolean wasRestored;
+    private final Set<String> restored = new HashSet<>();
     private final VirtualCluster cluster;
     private final Map<String, Optional<VoteRecord>> backups = new HashMap<>();
 
@@ -176,7 +199,7 @@ class StatusVerdictTest {
           cluster.crash(member.id());
           member.restore(backups.get(member.id()));
           restart(member);
-          wasRestored = true;
+          restored.add(member.id());
           if (random.nextBoolean()) {
             cluster.active().forEach(this::restart);
           }
@@ -201,7 +224,7 @@ class StatusVerdictTest {
     }
 
     private void restart(VirtualMember member) {
-      if (wasRestored) {
+      if (!restored.isEmpty()) {
         // The member forgets that a directory is a copy, so the command must ask all the others.
         members.forEach(each -> local.add(each.id()));
       }
@@ -225,6 +248,22 @@ class StatusVerdictTest {
       ClusterReport report = new ClusterReport("default", answers);
       assertEquals(List.of(), VoterCheck.cautions(report));
       return VoterCheck.missing(report, members).isEmpty();
+    }
+
+    /** Returns the members that run on a restored directory which no answer reveals. */
+    List<String> hiddenCopies() {
+      List<MemberAnswer> answers = members.stream().map(this::ask).toList();
+      return restored.stream().filter(id -> !reveal(answers, id)).toList();
+    }
+
+    /** Whether a member refuses {@code id}, or two members know different processes of it. */
+    private static boolean reveal(List<MemberAnswer> answers, String id) {
+      LongStream known = answers.stream().mapToLong(answer -> answer.restartNumberOf(id));
+      return known.filter(number -> number > 0).distinct().count() > 1
+          || answers.stream()
+              .anyMatch(
+                  answer ->
+                      answer.troubleWith(id).isPresent() || answer.has(StatusFlag.VOTER_UNCOUNTED));
     }
 
     boolean passesWithLateReportOf(Member late) {
