@@ -21,6 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Repeats {@code SlowMembersTest} at the level of bytes. {@code -Dslow.seeds} runs more seeds. */
 @DisplayName("Hosts with a permanently slow network or disk")
@@ -43,6 +44,13 @@ class SlowHostsTest {
           + " permanently slow network or disk")
   void elect(long seed) {
     assertElects(Plan.calm(2), seed);
+    assertElects(Plan.calmAndFast(2), seed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {138000158, 138000159, 138000186})
+  @DisplayName("With LOCAL and a needed voter about 300 ms away, each group gets an active leader")
+  void farQuorum(long seed) {
     assertElects(Plan.calmAndFast(2), seed);
   }
 
