@@ -255,7 +255,8 @@ class ElectionBuilderTest {
     assertEquals(List.of(), faults(valid().stretchUpTo(Duration.ofMillis(150))));
     assertEquals(List.of(), faults(valid().stretchUpTo(Duration.ofHours(1))));
     for (long millis : List.of(-1L, 0L, 149L, 3_600_001L)) {
-      List<Fault> faults = faults(valid().stretchUpTo(Duration.ofMillis(millis)));
+      List<Fault> faults =
+          faults(valid().lease(Duration.ofMillis(150)).stretchUpTo(Duration.ofMillis(millis)));
       assertEquals(List.of("stretchUpTo"), settingsOf(faults));
     }
     refused(

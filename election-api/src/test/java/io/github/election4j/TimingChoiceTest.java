@@ -5,12 +5,19 @@
 package io.github.election4j;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.internal.engine.Providers;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -21,13 +28,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("The timing that the builder derives from its settings")
 class TimingChoiceTest {
 
+  private static final Map<String, Timing> PRESETS =
+      Map.of("LOCAL", Timing.LOCAL, "SHARED", Timing.SHARED, "WIDE", Timing.WIDE);
+
+  private static final List<String> DEFAULTS =
+      List.of("heartbeat=125", "election=1000-1250", "rpc=1000", "lease=1000", "ceiling=2000");
+
   /** Returns a builder with the given settings, applied in order. Times are in milliseconds. */
   private static ElectionBuilder builder(String settings) {
     ElectionBuilder builder = Election.builder("a");
     for (String setting : settings.split(" ")) {
       String[] parts = setting.split("[=-]", 3);
       if (parts[0].equals("preset")) {
-        builder.timing(parts[1].equals("SHARED") ? Timing.SHARED : Timing.WIDE);
+        builder.timing(Objects.requireNonNull(PRESETS.get(parts[1])));
         continue;
       }
       Duration time = Duration.ofMillis(Long.parseLong(parts[1]));
@@ -53,17 +66,28 @@ class TimingChoiceTest {
           # set                                           | heartbeat, election from, to, RPC, lease
           grace=500                                       | 125 1000 1250 1000 1000
           ceiling=1000                                    | 125 1000 1250 1000 1000
-          ceiling=999                                     | 50 150 300 150 150
-          ceiling=9000 heartbeat=50                       | 50 150 300 150 150
+          ceiling=500                                     | 125 500 625 500 500
+          ceiling=150                                     | 50 150 187 150 150
+          ceiling=9000 heartbeat=50                       | 50 1000 1250 1000 1000
+          heartbeat=50                                    | 50 1000 1250 1000 1000
+          heartbeat=125                                   | 125 1000 1250 1000 1000
+          heartbeat=400                                   | 400 1200 1500 1200 1200
+          rpc=100                                         | 125 1000 1250 100 1000
+          rpc=3000                                        | 125 3000 3750 3000 3000
+          lease=150                                       | 50 1000 1250 1000 150
+          lease=5000                                      | 125 5000 6250 5000 5000
+          election=900-1500                               | 125 900 1500 900 900
+          election=60-120                                 | 20 60 120 60 60
           preset=SHARED                                   | 150 500 1000 500 500
           preset=WIDE                                     | 500 2000 4000 2000 2000
-          heartbeat=100                                   | 100 300 600 300 300
-          heartbeat=20                                    | 20 150 300 150 150
-          election=900-1500                               | 300 900 1500 900 900
-          election=60-120                                 | 20 60 120 60 60
-          lease=600                                       | 200 600 1200 600 600
-          lease=60                                        | 20 150 300 150 60
-          rpc=300                                         | 100 300 600 300 300
+          preset=LOCAL ceiling=999                        | 50 150 300 150 150
+          preset=LOCAL heartbeat=100                      | 100 300 600 300 300
+          preset=LOCAL heartbeat=20                       | 20 150 300 150 150
+          preset=LOCAL election=900-1500                  | 300 900 1500 900 900
+          preset=LOCAL election=60-120                    | 20 60 120 60 60
+          preset=LOCAL lease=600                          | 200 600 1200 600 600
+          preset=LOCAL lease=60                           | 20 150 300 150 60
+          preset=LOCAL rpc=300                            | 100 300 600 300 300
           preset=SHARED heartbeat=120 election=900-1800   | 120 900 1800 900 900
           election=900-1800 heartbeat=120 preset=SHARED   | 120 900 1800 900 900
           """)
@@ -154,27 +178,35 @@ class TimingChoiceTest {
           # set                      | ceiling
           grace=500 close=3000       | 2000
           preset=SHARED              | 500
-          heartbeat=50               | 150
-          election=150-300           | 150
-          rpc=150                    | 150
-          lease=600                  | 600
+          preset=LOCAL lease=600     | 600
+          heartbeat=50               | 2000
+          election=150-300           | 2000
+          rpc=150                    | 2000
+          lease=600                  | 2000
+          lease=5000                 | 5000
           ceiling=150                | 150
           ceiling=9000               | 9000
           preset=SHARED ceiling=9000 | 9000
           ceiling=9000 lease=600     | 9000
           """)
-  @DisplayName(
-      "An explicit timing setting disables the automatic lengthening of timeouts, unless"
-          + " stretchUpTo() is also called")
+  @DisplayName("Only a preset or stretchUpTo() stops the timeouts from lengthening up to 2 s")
   void ceiling(String settings, long millis) {
     assertEquals(Duration.ofMillis(millis), builder(settings).stretchUpTo());
   }
 
   @ParameterizedTest
-  @CsvSource({"grace=500, 300, false", "grace=500, 299, true", "preset=SHARED, 999, true"})
+  @CsvSource({
+    "grace=500, 300, false",
+    "grace=500, 299, true",
+    "lease=5000, 300, false",
+    "election=1000-1250, 300, false",
+    "election=60-120, 120, false",
+    "election=5000-6000, 5999, true",
+    "preset=SHARED, 999, true"
+  })
   @DisplayName(
-      "With the default timing, the builder accepts the same yieldAfter durations as with the"
-          + " preset Timing.LOCAL")
+      "yieldAfter needs 300 ms, or the maximum election timeout if that is changed or a preset is"
+          + " set")
   void yieldAfter(String set, long millis, boolean refused) {
     Faults faults = new Faults();
     builder(set).yieldAfter(Duration.ofMillis(millis)).plan(new Providers(), faults);
@@ -192,5 +224,63 @@ class TimingChoiceTest {
     ElectionBuilder builder = Election.builder("a").timing(Timing.LOCAL);
     assertEquals(local, builder.stretchUpTo());
     assertEquals(wide, builder.stretchUpTo(wide).stretchUpTo());
+  }
+
+  @Test
+  @DisplayName("Setting any of the times to their defaults changes nothing")
+  void defaultsChangeNothing() {
+    ElectionBuilder untouched = Election.builder("a");
+    for (int subset = 1; subset < 1 << DEFAULTS.size(); subset++) {
+      String set =
+          BitSet.valueOf(new long[] {subset}).stream()
+              .mapToObj(DEFAULTS::get)
+              .collect(Collectors.joining(" "));
+
+      assertEquals(untouched.settings(), builder(set).settings(), set);
+      assertEquals(untouched.stretchUpTo(), builder(set).stretchUpTo(), set);
+    }
+  }
+
+  @Test
+  @DisplayName("Times that are valid with the preset LOCAL are also valid without a preset")
+  void needsNoPreset() {
+    SplittableRandom random = new SplittableRandom(1);
+    int valid = 0;
+    for (int run = 0; run < 3_000; run++) {
+      String set = randomTimes(random);
+      Duration yieldAfter = Duration.ofMillis(random.nextBoolean() ? 0 : randomMillis(random));
+      if (faultsOf(builder(set + " preset=LOCAL").yieldAfter(yieldAfter)).isEmpty()) {
+        valid++;
+        assertEquals(List.of(), faultsOf(builder(set).yieldAfter(yieldAfter)), set);
+      }
+    }
+    assertTrue(valid > 500, valid + " valid combinations");
+  }
+
+  private static String randomTimes(SplittableRandom random) {
+    StringJoiner set = new StringJoiner(" ").add("grace=500");
+    for (String time :
+        List.of("heartbeat=%d", "rpc=%d", "lease=%d", "ceiling=%d", "election=%d-%d")) {
+      long millis = randomMillis(random);
+      if (random.nextInt(3) == 0) {
+        set.add(time.formatted(millis, millis + randomMillis(random)));
+      }
+    }
+    return set.toString();
+  }
+
+  /** Returns 1 ms to 1 hour, with the same weight for each order of magnitude. */
+  private static long randomMillis(SplittableRandom random) {
+    return (long) Math.pow(3_600_000, random.nextDouble());
+  }
+
+  /** Returns the errors in the times, without those of the missing members and transport. */
+  private static List<Fault> faultsOf(ElectionBuilder builder) {
+    Faults faults = new Faults();
+    builder.plan(new Providers(), faults);
+    Stream<Fault> others =
+        faults.all().stream()
+            .filter(f -> Set.of("yieldAfter", "stretchUpTo").contains(f.setting()));
+    return Stream.concat(builder.settings().faults().stream(), others).toList();
   }
 }

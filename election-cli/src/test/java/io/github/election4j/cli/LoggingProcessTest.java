@@ -55,22 +55,22 @@ class LoggingProcessTest {
   @Test
   @DisplayName("The command writes the messages of the builder and of the core in its own format")
   void command() throws Exception {
-    String member = "a=" + FreePorts.nextAddress();
-    String state = folder.resolve("state").toString();
-    // A heartbeat setting without a lease setting makes the builder warn.
-    ElectionImage.Result result =
-        ElectionImage.run(
-            "run",
-            "--id",
-            "a",
-            "--member",
-            member,
-            "--state",
-            state,
-            "--heartbeat",
-            "50ms",
-            "--",
-            "true");
+    String address = FreePorts.nextAddress();
+    Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 peers\n");
+    // A staleness below the time of the JVM's address cache makes the builder warn.
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            ElectionImage.words(
+                List.of(
+                    "run",
+                    "--replicas=" + address.replace("127.0.0.1", "peers"),
+                    "--replica-address=" + address,
+                    "--replica-staleness=0ms",
+                    "--minimum-founders=1",
+                    "--",
+                    "true")));
+    builder.environment().put("ELECTION_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + hosts);
+    ElectionImage.Result result = run(builder);
     for (String logger :
         List.of("WARNING io.github.election4j", "INFO io.github.election4j.core")) {
       assertTrue(
@@ -81,7 +81,11 @@ class LoggingProcessTest {
   }
 
   private static ElectionImage.Result run(String... words) throws Exception {
-    try (ElectionImage process = ElectionImage.start(new ProcessBuilder(words))) {
+    return run(new ProcessBuilder(words));
+  }
+
+  private static ElectionImage.Result run(ProcessBuilder builder) throws Exception {
+    try (ElectionImage process = ElectionImage.start(builder)) {
       return process.awaitEnd();
     }
   }

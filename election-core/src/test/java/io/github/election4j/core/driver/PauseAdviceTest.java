@@ -28,6 +28,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The warning about a pause that has ended a lease")
 class PauseAdviceTest {
@@ -73,8 +74,8 @@ class PauseAdviceTest {
   @CsvSource({
     "'', 3800",
     "'', 32000",
-    "lease=5s election-timeout=5s..6s heartbeat=250ms task-grace=5m, 4500",
-    "lease=5s election-timeout=5s..6s heartbeat=250ms task-grace=5m, 32000"
+    "lease=5s task-grace=5m, 4500",
+    "lease=5s task-grace=5m, 32000"
   })
   @DisplayName(
       "If a failover would then take more than 10 s, the warning names the pause and its usual"
@@ -86,6 +87,31 @@ class PauseAdviceTest {
     assertTrue(warning.contains("garbage collections"), warning);
     long namedMillis = Long.parseLong(warning.replaceAll("\\D*(\\d+) ms.*", "$1"));
     assertTrue(Math.abs(namedMillis - pauseMillis) <= 250, warning);
+  }
+
+  @Test
+  @DisplayName("With the manual's settings for a pause of 3 s, the leader survives that pause")
+  void recipeSurvivesThePause() throws Exception {
+    String page = Files.readString(Path.of("..", "module-info-docs", "reference", "settings.md"));
+    String section = page.substring(page.indexOf("### Surviving a pause of 3 s"));
+    apply(section.split("```", -1)[1].replace("election.", "").replace(" = ", "="));
+    VirtualCluster cluster = startCluster();
+
+    assertTrue(pauseLeader(cluster, 3_000).isActive(), properties::toString);
+    assertEquals(1, cluster.leaderships());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"heartbeat=125ms", "lease=1s", "rpc-timeout=500ms"})
+  @DisplayName("With one time set, the lease still grows, so the leader survives a repeated pause")
+  void omittedTimesAdapt(String setting) throws Exception {
+    apply(setting);
+    VirtualCluster cluster = startCluster();
+
+    pauseLeader(cluster, 650);
+
+    assertTrue(pauseLeader(cluster, 900).isActive());
+    assertEquals(1, cluster.leaderships());
   }
 
   @Test
