@@ -241,7 +241,10 @@ final class AheadOfTime {
     private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
 
     Running(List<String> words) throws IOException {
-      process = new ProcessBuilder(words).redirectErrorStream(true).start();
+      ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+      // The user's variables describe another cluster, and "election run" refuses some of them.
+      builder.environment().keySet().removeIf(name -> name.startsWith("ELECTION_"));
+      process = builder.start();
       Thread.ofVirtual().start(this::read);
     }
 

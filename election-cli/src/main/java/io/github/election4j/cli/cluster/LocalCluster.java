@@ -148,6 +148,8 @@ public final class LocalCluster implements AutoCloseable {
     ProcessBuilder builder =
         new ProcessBuilder(launcher.apply(arguments))
             .redirectError(ProcessBuilder.Redirect.appendTo(messages(id).toFile()));
+    // The user's variables describe another cluster, and "election run" refuses some of them.
+    builder.environment().keySet().removeIf(name -> name.startsWith("ELECTION_"));
     lock.lock();
     try {
       if (closed) {

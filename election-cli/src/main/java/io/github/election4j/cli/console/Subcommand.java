@@ -59,6 +59,14 @@ public abstract class Subcommand {
     return options.get();
   }
 
+  /**
+   * Warns of a setting's variable that this subcommand does not read. A refusal would break probes
+   * and queries that share their environment with a Java service.
+   */
+  protected void onUnreadVariable(String message, Arguments arguments) {
+    arguments.warn(message);
+  }
+
   public abstract int run(Arguments arguments, Terminal terminal)
       throws UsageException, InterruptedException;
 }

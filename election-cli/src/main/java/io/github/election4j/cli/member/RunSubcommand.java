@@ -51,6 +51,15 @@ public final class RunSubcommand extends Subcommand {
                 .add("check | check the options, print the settings or the errors, and exit"));
   }
 
+  /**
+   * Refuses the variable, because a member must not start without a setting that the user gave.
+   * Without {@code joining}, for example, it would bootstrap a second cluster.
+   */
+  @Override
+  protected void onUnreadVariable(String message, Arguments arguments) {
+    arguments.addFault(message + ", or unset the variable");
+  }
+
   @Override
   public int run(Arguments arguments, Terminal terminal)
       throws UsageException, InterruptedException {

@@ -140,6 +140,8 @@ class DemoProcessTest {
     words.addAll(ElectionImage.SLOW_TIMING);
     ProcessBuilder builder = new ProcessBuilder(words);
     builder.environment().put("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + folder);
+    // "election run" refuses this variable, so the demo must not pass it to its members.
+    builder.environment().put("ELECTION_JOINING", "true");
     return ElectionImage.start(builder);
   }
 

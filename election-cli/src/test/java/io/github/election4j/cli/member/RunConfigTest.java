@@ -17,11 +17,13 @@ import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.internal.settings.Setting;
 import io.github.election4j.internal.settings.Settings;
 import io.github.election4j.testkit.TestAuthority;
+import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -322,14 +324,60 @@ class RunConfigTest {
 
   @Test
   @DisplayName(
-      "election run --check warns about an environment variable, such as ELECTION_ALLOW_ADMIN, that"
-          + " the library reads but the command ignores")
+      "election run refuses an environment variable, such as ELECTION_ALLOW_ADMIN, that the library"
+          + " reads but the command does not")
   void unreadVariable() throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = v\n");
 
-    assertEquals(0, check(Map.of("ELECTION_ALLOW_ADMIN", "none"), "--id", "a"));
+    assertEquals(2, check(Map.of("ELECTION_ALLOW_ADMIN", "none"), "--id", "a"));
 
     assertWording("config: unread variable", messages.toString(StandardCharsets.UTF_8));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"one", "one,two"})
+  @DisplayName("With ELECTION_JOINING, election run starts no member, and names each such variable")
+  void joiningVariable(String groups) throws Exception {
+    Path state = folder.resolve("state");
+    Map<String, String> environment = Map.of("ELECTION_JOINING", "true", "ELECTION_LEASE", "5s");
+    CommandLine command =
+        new CommandLine(List.of(new RunSubcommand()), new Terminal(output, messages), environment);
+    String member = "--member=a=" + FreePorts.nextAddress();
+
+    assertEquals(
+        2,
+        Commands.run(
+            command, List.of("run", "--id=a", member, "--state=" + state, "--group=" + groups)));
+
+    String text = messages.toString(StandardCharsets.UTF_8);
+    assertTrue(environment.keySet().stream().allMatch(text::contains), text);
+    assertFalse(Files.exists(state));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ELECTION_ID=b ELECTION_GROUP=g ELECTION_TERM=7",
+        "ELECTION_JAVA_OPTIONS=-Xmx128m ELECTION_KEPT_LC_ALL=C",
+        "ELECTION_SERVICE_HOST=10.0.0.1 ELECTION_SERVICE_PORT=7400 ELECTION_SERVICE_PORT_PEER=7400",
+        "ELECTION_PORT=tcp://10.0.0.1:7400 ELECTION_PORT_7400_TCP_ADDR=10.0.0.1",
+        "ELECTION_STATE_PORT=tcp://10.0.0.1:7400 ELECTION_TRANS_PORT=tcp://10.0.0.1:7400",
+        "ELECTION_JOINING=",
+        "ELECTION_LEASE=5s"
+      })
+  @DisplayName(
+      "election run accepts the variables of a leader's program and of a Kubernetes Service, a"
+          + " blank variable, and a variable that an option overrides")
+  void harmlessVariables(String assignments) throws Exception {
+    Files.writeString(file, "id = a\nmember = a=127.0.0.1:1\nstate = v\n");
+    Map<String, String> environment = new HashMap<>();
+    for (String assignment : assignments.split(" ")) {
+      String[] parts = assignment.split("=", 2);
+      environment.put(parts[0], parts[1]);
+    }
+
+    assertEquals(0, check(environment, "--lease", "2s"), messages::toString);
+    assertEquals("", messages.toString(StandardCharsets.UTF_8));
   }
 
   @Test
