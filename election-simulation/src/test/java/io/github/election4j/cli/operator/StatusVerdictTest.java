@@ -256,14 +256,15 @@ class StatusVerdictTest {
       return restored.stream().filter(id -> !reveal(answers, id)).toList();
     }
 
-    /** Whether a member refuses {@code id}, or two members know different processes of it. */
-    private static boolean reveal(List<MemberAnswer> answers, String id) {
+    /** Whether the leader refuses {@code id}, or two members know different processes of it. */
+    private boolean reveal(List<MemberAnswer> answers, String id) {
       LongStream known = answers.stream().mapToLong(answer -> answer.restartNumberOf(id));
       return known.filter(number -> number > 0).distinct().count() > 1
           || answers.stream()
+              .filter(answer -> cluster.member(answer.member().id()).isActive())
               .anyMatch(
-                  answer ->
-                      answer.troubleWith(id).isPresent() || answer.has(StatusFlag.VOTER_UNCOUNTED));
+                  leader ->
+                      leader.troubleWith(id).isPresent() || leader.has(StatusFlag.VOTER_UNCOUNTED));
     }
 
     boolean passesWithLateReportOf(Member late) {
