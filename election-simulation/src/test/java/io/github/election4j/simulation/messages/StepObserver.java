@@ -176,6 +176,9 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
 
   private void effect(Effect effect) {
     world.trace().add(index, Trace.Verb.DOES, effect);
+    if (announcesMembers(effect)) {
+      watch.appliesMembers(index, node.store().load(), process.now());
+    }
     switch (effect) {
       case Effect.Persist ignored -> awaitsDisk = true;
       case Effect.Respond respond -> respond(respond);
@@ -187,6 +190,11 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
           watch.changesMembers(index, progress.outcome(), machine.view());
       default -> {}
     }
+  }
+
+  static boolean announcesMembers(Effect effect) {
+    return effect instanceof Effect.Announce announce
+        && announce.event() instanceof ElectionEvent.MembersChanged;
   }
 
   private void call(PeerRequest request) {

@@ -62,4 +62,7 @@ public interface Watch {
   default void changesMembers(int node, Effect.MembersOutcome outcome, NodeView view) {}
 
   default void endsTasks(int node, long term, NodeView view, long nowNanos) {}
+
+  /** The node announces a configuration, which it does before it sends or publishes it. */
+  default void appliesMembers(int node, Optional<VoteRecord> durable, long nowNanos) {}
 }
