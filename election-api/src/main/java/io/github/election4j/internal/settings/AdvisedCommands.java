@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 /**
  * Builds the {@code election members} commands that messages of the library and of the command
  * advise. An operator copies such a command, and an omitted option can do harm without an error:
- * without {@code --priority}, {@code members add} lets a witness lead, and without {@code --group}
- * it changes the group {@code default}.
+ * without {@code --priority}, {@code members add} gives a new witness priority 1, and without
+ * {@code --group} it changes the group {@code default}.
  */
 public record AdvisedCommands(String group) {
 

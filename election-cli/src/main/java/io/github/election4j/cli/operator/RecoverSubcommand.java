@@ -112,7 +112,7 @@ public final class RecoverSubcommand extends Subcommand {
   }
 
   private static String sentence(Recovered recovered, List<Member> members) {
-    return "Recovered member '%s' of group '%s': term %d, configuration %s, members %s. Start this member, then let the other members join"
+    return "Recovered member '%s' of group '%s': term %d, configuration %s, members %s. Start this member, then let the other members join. A witness that must now lead has to start without --priority 0"
         .formatted(
             recovered.memberId(),
             recovered.group(),

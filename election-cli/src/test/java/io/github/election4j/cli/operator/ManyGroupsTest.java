@@ -172,7 +172,27 @@ class ManyGroupsTest {
     succeeds("remove", "c");
     awaitEven(members("a", "b"), explicit);
     succeeds("add", text("d"));
+    awaitEven(members("a", "b"), explicit);
+    succeeds("add", text("d"), "--priority", "1");
+    succeeds("spread");
     awaitEven(members("a", "b", "d"));
+  }
+
+  @Test
+  @DisplayName("With many groups, election members set refuses to move a majority of the voters")
+  void refusesToMoveAll() throws Exception {
+    bootstrap((id, builder) -> builder);
+    String[] set = {"set", dead("a"), dead("b"), dead("c"), "--json"};
+
+    assertPrints(1, INVALID + "'a', 'b', 'c' ", set);
+
+    awaitMembers(group -> Member.rankedFor(group, members("a", "b", "c")));
+    Election.closeAll(running.remove("c"));
+    succeeds("move", dead("c"));
+  }
+
+  private static String dead(String id) {
+    return id + "=" + FreePorts.nextAddress();
   }
 
   @Test

@@ -256,6 +256,45 @@ class MembersSubcommandTest {
     assertTrue(leader.isLeader());
   }
 
+  @Test
+  @DisplayName("election members refuses to move the voters that the leader's majority needs")
+  void keepsMajorityInPlace() throws Exception {
+    bootstrapLedByA();
+    Election a = running.get("a");
+    List<Member> before = a.status().members();
+
+    refused("all voters move", "set", dead("a"), dead("b"), dead("c"));
+    running.remove("c").close();
+    Await.until("a misses c", () -> a.status().peers().getLast().trouble().isPresent());
+    refused("a needed voter moves", "move", dead("b"));
+
+    assertEquals(before, a.status().members());
+    assertEquals(0, run("move", dead("c")), this::messages);
+    assertTrue(a.isLeader());
+  }
+
+  @Test
+  @DisplayName("election members can move a voter of a cluster with one or two voters")
+  void movesInSmallCluster() throws Exception {
+    bootstrapLedByA();
+    Election a = running.get("a");
+    assertEquals(0, run("remove", "c"), this::messages);
+    // The name reaches the same process, as a new address does after --bind.
+    String renamed = addresses.get("b").replace("127.0.0.1", "localhost");
+
+    assertEquals(0, run("move", "b=" + renamed), this::messages);
+    assertEquals(renamed, a.status().members().getLast().address());
+
+    assertEquals(0, run("remove", "b"), this::messages);
+    String unused = FreePorts.nextAddress();
+    assertEquals(0, run("move", "a=" + unused), this::messages);
+    assertEquals(unused, a.status().members().getFirst().address());
+  }
+
+  private static String dead(String id) {
+    return id + "=" + FreePorts.nextAddress();
+  }
+
   private static Member at(Member member, String moved, String address) {
     return member.id().equals(moved)
         ? Member.of(moved, address).withPriority(member.priority())

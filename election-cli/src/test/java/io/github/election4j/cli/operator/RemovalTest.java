@@ -4,7 +4,9 @@
  */
 package io.github.election4j.cli.operator;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.github.election4j.Member;
 import io.github.election4j.wire.ControlReply.PeersReply;
@@ -44,6 +46,18 @@ class RemovalTest {
       "The removal of a voter is not postponed if all remaining members are already voters")
   void nothingToAdd() {
     assertEquals(Optional.empty(), removalFor("a", "b").preparation(leaderWith(Optional.empty())));
+  }
+
+  @Test
+  @DisplayName(
+      "A move is left to a leader that withholds its peer report, which refuses the change")
+  void moveWithoutReport() {
+    List<Member> moved = Stream.of("a", "b", "c").map(id -> Member.of(id, "new:" + id)).toList();
+    Removal removal = new Removal(LEADER.status().orElseThrow().configuration(), moved);
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> removal.requireMajorityInPlace(leaderWith(Optional.empty())));
+    assertDoesNotThrow(() -> removal.requireMajorityInPlace(LEADER));
   }
 
   /**

@@ -150,4 +150,16 @@ public final class Configurations {
   public static Member member(ConfigurationMember member) {
     return new Member(member.id(), member.address(), member.priority(), member.voter());
   }
+
+  /**
+   * Whether {@code self} was started with priority 0, although {@code configuration} lets it lead.
+   * The priority of an initial member counts only once the leader has recorded its identity.
+   */
+  public static boolean isPromotedWitness(Member self, Configuration configuration) {
+    return self.priority() == 0
+        && configuration
+            .member(self.id())
+            .filter(own -> own.mayLead() && own.identity() != ConfigurationMember.UNKNOWN_IDENTITY)
+            .isPresent();
+  }
 }

@@ -12,6 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Activation;
 import io.github.election4j.Role;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.PeerRequest.TimeoutNow;
 import io.github.election4j.wire.ReplyHeader;
 import io.github.election4j.wire.ReplyHeader.Hints;
@@ -131,5 +135,27 @@ class EligibilityTest {
 
     assertEquals(List.of(), a.effects(Effect.HandOverEnded.class));
     assertEquals(1, a.effects(Effect.EndTasks.class).size());
+  }
+
+  @Test
+  @DisplayName(
+      "A process that was started with priority 0 never leads, whatever priority is stored")
+  void promotedWitness() {
+    MachineDriver a = MachineDriver.following(1, "a:0", "b", "c");
+    assertEquals(Hints.NONE, a.heartbeat("b", 1).header().hints());
+    Configuration promoted =
+        a.configuration().withMembers(new ConfigurationId(1, 3), a.withIdentities("a", "b", "c"));
+    PeerReply reply =
+        a.request(
+            new PeerRequest.Heartbeat(
+                a.header("b", 1),
+                MachineDriver.PROMISE * MachineDriver.MILLISECOND,
+                promoted.id(),
+                Optional.of(promoted)));
+    assertEquals(promoted, a.configuration());
+    assertEquals(Optional.of(new LeaderHint(1, "b")), reply.header().hints().leader());
+    assertEquals(Verdict.NOT_ELIGIBLE, a.timeoutNow("b", 1).header().verdict());
+    assertEquals(Role.FOLLOWER, eligible(a, true).pass(10 * MAX_ELECTION).role());
+    assertTrue(a.askVote("c", 2).granted());
   }
 }

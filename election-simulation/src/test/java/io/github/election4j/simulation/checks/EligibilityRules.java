@@ -11,6 +11,7 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Sender;
 
 /** The checks of eligibility for one process (design, section 6 rule 10, Eligibility). */
 public final class EligibilityRules {
@@ -18,6 +19,7 @@ public final class EligibilityRules {
   private final String id;
   private final long longestWaitNanos;
   private boolean eligible = true;
+  private boolean startedAsWitness;
   private long changedNanos;
   private long stepNanos;
   private boolean knownAsIneligible;
@@ -37,6 +39,10 @@ public final class EligibilityRules {
       throw new Violation(
           Invariant.INELIGIBLE_DOES_NOT_CAMPAIGN, "%s is %s, and not eligible".formatted(id, role));
     }
+  }
+
+  public void started(Sender sender) {
+    startedAsWitness = sender.priority() == 0;
   }
 
   /** The node has been ineligible for so long, without faults, that its leader must know. */
@@ -64,6 +70,9 @@ public final class EligibilityRules {
   }
 
   public void stepEnded(NodeView view) {
+    if (startedAsWitness) {
+      requireNoCandidate(id, view.role());
+    }
     if (eligible) {
       return;
     }

@@ -7,16 +7,17 @@ package io.github.election4j.simulation.messages;
 import io.github.election4j.Election;
 import io.github.election4j.Member;
 import io.github.election4j.Registration;
-import io.github.election4j.core.runtime.SimulatedElections;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.LockstepPlatform;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.checks.MembersChange;
+import io.github.election4j.wire.Configuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -72,13 +73,18 @@ final class Applications implements AutoCloseable {
     }
   }
 
-  private record Application(Election election, LockstepPlatform threads) {}
+  private record Application(
+      Election election, LockstepPlatform threads, Optional<Registration> sibling) {
+    void close() {
+      threads.close();
+      sibling.ifPresent(Registration::close);
+    }
+  }
 
   private final FaultyCluster cluster;
   private final Sync sync;
   private final long pollNanos;
   private final Map<NodeProcess, Application> running = new LinkedHashMap<>();
-  private final List<Registration> siblings = new ArrayList<>();
   private final List<JudgedCall> calls = new ArrayList<>();
   private final Set<String> ends = new TreeSet<>();
   private List<Member> supplied;
@@ -96,9 +102,6 @@ final class Applications implements AutoCloseable {
 
   /** From now on, gives each process its application soon after the process has started. */
   void start() {
-    if (sync == Sync.SEVERAL_GROUPS) {
-      cluster.nodes().forEach(node -> siblings.add(SimulatedElections.addSibling(node.member())));
-    }
     followProcesses();
   }
 
@@ -106,7 +109,7 @@ final class Applications implements AutoCloseable {
     calls.removeIf(call -> call.process().hasEnded());
     // The permits of SiblingGroups outlive a simulated process, so its threads must release them.
     for (NodeProcess ended : running.keySet().stream().filter(NodeProcess::hasEnded).toList()) {
-      running.remove(ended).threads().close();
+      running.remove(ended).close();
     }
     cluster.nodes().stream().filter(SimulatedNode::isRunning).forEach(this::applicationOf);
     cluster.timeline().after(pollNanos, this::followProcesses);
@@ -119,16 +122,19 @@ final class Applications implements AutoCloseable {
           LockstepPlatform threads = new LockstepPlatform(process.platform(), cluster.timeline());
           Election election = process.newElection(threads);
           if (sync != Sync.NONE && !process.view().isEnded()) {
-            election.syncMembers(() -> withoutRanks(supplied), Duration.ofNanos(pollNanos));
+            election.syncMembers(() -> listFor(process), Duration.ofNanos(pollNanos));
           }
-          return new Application(election, threads);
+          Optional<Registration> sibling =
+              sync == Sync.SEVERAL_GROUPS
+                  ? Optional.of(process.addSibling(threads))
+                  : Optional.empty();
+          return new Application(election, threads, sibling);
         });
   }
 
   @Override
   public void close() {
-    running.values().forEach(application -> application.threads().close());
-    siblings.forEach(Registration::close);
+    running.values().forEach(Application::close);
   }
 
   // ---- the supplier
@@ -141,13 +147,51 @@ final class Applications implements AutoCloseable {
     supplied = members;
   }
 
-  /** Whether all members follow a leader that has {@code members}, apart from their ranks. */
+  /**
+   * What the supplier of {@code process} returns. A list without a preference keeps the witnesses,
+   * and is refused if it has no other voter. The supplier then promotes them with priority 2.
+   */
+  private List<Member> listFor(NodeProcess process) {
+    List<Member> members = withoutRanks(supplied);
+    Configuration stored = process.view().cluster().configuration();
+    boolean canLead =
+        members.stream()
+            .filter(member -> member.voter() && member.priority() > 0)
+            .anyMatch(
+                member -> stored.member(member.id()).map(own -> own.priority() > 0).orElse(true));
+    return canLead || hasPreference(members)
+        ? members
+        : members.stream().map(member -> member.withPriority(2 * member.priority())).toList();
+  }
+
+  /** Whether all members follow a leader that has {@code members}. */
   boolean areInForce(List<Member> members) {
     return cluster
         .agreedLeader()
-        .filter(
-            leader -> MembersChange.areSame(withoutRanks(leader.members()), withoutRanks(members)))
+        .filter(leader -> MembersChange.areSame(leader.members(), expected(members, leader)))
         .isPresent();
+  }
+
+  /** A supplier without a preference decides only the priorities that it sets to 0. */
+  private List<Member> expected(List<Member> members, SimulatedNode leader) {
+    List<Member> stated = withoutRanks(members);
+    if (sync == Sync.NONE || hasPreference(stated)) {
+      return stated;
+    }
+    Configuration stored = leader.view().cluster().configuration();
+    return stated.stream()
+        .map(
+            member ->
+                stored
+                    .member(member.id())
+                    .filter(any -> member.priority() > 0)
+                    .map(own -> member.withPriority(own.priority()))
+                    .orElse(member))
+        .toList();
+  }
+
+  private static boolean hasPreference(List<Member> members) {
+    return members.stream().anyMatch(member -> member.priority() > Member.DEFAULT_PRIORITY);
   }
 
   /** The library ranks only a list without priorities, and would keep a supplied 0 for ever. */

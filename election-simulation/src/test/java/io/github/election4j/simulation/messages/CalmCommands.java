@@ -33,19 +33,26 @@ record CalmCommands(
   private static final int ABSENCE = 10;
 
   void run() {
-    if (applications.sync() == Sync.SEVERAL_GROUPS) {
-      // A member that was just added must find its sibling, by a poll, before its address changes.
-      cluster.pass(unit());
-      // The library keeps only priorities that cannot be ranks.
-      int aboveRanks = cluster.nodes().size() + 1;
-      for (int change = 0; change < PRIORITY_CHANGES; change++) {
-        changePriority(aboveRanks + change);
-      }
+    if (applications.sync() != Sync.NONE) {
+      changePriorities();
     }
     complete(new Resign());
     complete(new Update(applications.supplied()));
     resignInterrupted();
     replaceFollower();
+  }
+
+  /** With several groups, the library keeps only the priorities that cannot be ranks. */
+  private void changePriorities() {
+    bringIntoForce(withDefaultPriorities(applications.supplied()));
+    int lowest = applications.sync() == Sync.SEVERAL_GROUPS ? cluster.nodes().size() + 1 : 1;
+    for (int change = 0; change < PRIORITY_CHANGES; change++) {
+      changePriority(lowest + change);
+    }
+  }
+
+  private static List<Member> withDefaultPriorities(List<Member> members) {
+    return members.stream().map(member -> member.withPriority(Member.DEFAULT_PRIORITY)).toList();
   }
 
   /**
@@ -58,17 +65,13 @@ record CalmCommands(
     SimulatedNode leader = awaitLeader("before a change of priorities");
     List<Member> wanted = new ArrayList<>(leader.members());
     Member old = wanted.remove(random.nextInt(wanted.size()));
-    // The first node stays able to lead, because the supplier could not take back a priority of 0.
-    boolean witness =
-        random.nextInt(3) == 0
-            && !old.id().equals(cluster.nodes().getFirst().id())
-            && wanted.stream().anyMatch(CalmCommands::mayLead);
+    boolean witness = random.nextInt(3) == 0 && wanted.stream().anyMatch(CalmCommands::mayLead);
     boolean moves = random.nextInt(4) == 0;
     String address = moves ? "moved-" + old.address() : old.address();
     Member changed = new Member(old.id(), address, witness ? 0 : priority, old.voter());
     wanted.add(changed);
     if (moves) {
-      applications.supply(wanted);
+      applications.supply(withDefaultPriorities(wanted));
     }
 
     Caller caller = complete(new Update(wanted));
@@ -127,24 +130,24 @@ record CalmCommands(
     bringIntoForce(after);
   }
 
-  /**
-   * Only {@code leader} is judged, because a new leader counts a voter as down until the voter has
-   * replied to it (design, section 5 rule 2, Change).
-   */
+  /** In every second run, the leader hands over meanwhile, and its successors are judged too. */
   private void requireVoteKept(SimulatedNode leader, Member follower, List<Member> wanted) {
-    long term = leader.view().term();
     applications.supply(wanted);
     if (applications.sync() == Sync.NONE) {
       Caller caller = applications.call(leader, new Update(wanted), NO_TIMEOUT);
       // The leader continues the change after the interrupt.
       cluster.timeline().after(random.nextLong(ABSENCE * unit()), caller::interrupt);
     }
+    if (random.nextBoolean()) {
+      cluster
+          .timeline()
+          .after(
+              random.nextLong(ABSENCE / 2 * unit()),
+              () -> applications.call(leader, new Resign(), NO_TIMEOUT));
+    }
     boolean removed =
         cluster.comesTrue(
-            () ->
-                leader.view().role() == Role.LEADER
-                    && leader.view().term() == term
-                    && !leader.view().cluster().configuration().isVoter(follower.id()),
+            () -> cluster.nodes().stream().anyMatch(node -> leadsWithout(follower, node)),
             ABSENCE * unit());
     if (removed) {
       throw new Violation(
@@ -152,6 +155,12 @@ record CalmCommands(
           "%s has lost its vote: %s".formatted(follower.id(), cluster.inWords()));
     }
     awaitCalls();
+  }
+
+  private static boolean leadsWithout(Member voter, SimulatedNode node) {
+    return node.isRunning()
+        && node.view().role() == Role.LEADER
+        && !node.view().cluster().configuration().isVoter(voter.id());
   }
 
   /** Asks through the supplier, or else with as many calls as changes of the leader require. */

@@ -97,8 +97,20 @@ final class FaultyCluster extends Cluster {
       if (!plan().hardware().clocksWithinDrift()) {
         node.changeClockRate(NodeClock.TRUE_RATE);
       }
+      if (isPromoted(node)) {
+        node.restartWithoutPriorityZero();
+      }
       node.start();
     }
+  }
+
+  /** Whether the node is a witness to which any stored configuration gives a higher priority. */
+  private boolean isPromoted(SimulatedNode node) {
+    return node.member().priority() == 0
+        && nodes().stream()
+            .flatMap(other -> store(other).stream())
+            .flatMap(record -> record.configuration().member(node.id()).stream())
+            .anyMatch(stored -> stored.priority() > 0);
   }
 
   /** Those whose disk was wiped, and those that are lost, as a bit set. */

@@ -67,8 +67,12 @@ public final class SimulatedNode {
   private boolean lost;
   private boolean eligible = true;
 
+  /** Its entry in the options of its next process. */
+  private Member options;
+
   SimulatedNode(Make make, Cluster cluster, SplittableRandom random) {
     this.make = make;
+    this.options = make.member();
     this.cluster = cluster;
     this.world = cluster.world();
     this.random = random;
@@ -209,8 +213,7 @@ public final class SimulatedNode {
     if (isRunning() || lost) {
       return;
     }
-    NodeIdentity identity =
-        new NodeIdentity(make.member(), 1 + random.nextInt(1_000), random.nextLong());
+    NodeIdentity identity = new NodeIdentity(options, 1 + random.nextInt(1_000), random.nextLong());
     ElectionMachine machine =
         new ElectionMachine(
             identity,
@@ -223,6 +226,15 @@ public final class SimulatedNode {
     process = new NodeProcess(this, machine, random.split());
     running = true;
     process.start();
+  }
+
+  /** Restarts a witness without priority 0, as an operator must to let it lead. */
+  void restartWithoutPriorityZero() {
+    if (options.priority() == 0) {
+      options = options.withPriority(Member.DEFAULT_PRIORITY);
+      crash();
+      start();
+    }
   }
 
   /** Ends the process at once; nothing of it is left but what is durable. */
