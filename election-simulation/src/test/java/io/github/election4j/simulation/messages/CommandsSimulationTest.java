@@ -58,9 +58,8 @@ class CommandsSimulationTest {
   @CsvSource({
     "12, the supplier of several groups withdraws a list",
     "78, the supplier of one group withdraws a list",
-    "36, a poll falls into a change of priorities",
-    "76, the proposal of a poll waits for another change",
-    "88, a successor completes a change of priorities"
+    "44, a poll falls into a change of priorities that the leader or its successor completes",
+    "28, a successor inherits the replacement of a healthy voter"
   })
   @DisplayName("syncMembers follows its supplier, and keeps an operator's change")
   void pinnedSeed(long seed, String subject) {
