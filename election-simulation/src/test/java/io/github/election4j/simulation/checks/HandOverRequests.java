@@ -179,19 +179,9 @@ public final class HandOverRequests {
         "reports no outcome");
   }
 
-  /**
-   * Until its identity is recorded, an initial member has the priority that its process declares.
-   * {@link EligibilityRules} checks that a process with priority 0 does not campaign.
-   */
   private void requireMayLead(String member, NodeView view) {
     Configuration configuration = view.cluster().configuration();
-    if (configuration
-        .member(member)
-        .filter(
-            own ->
-                own.mayLead()
-                    || (own.voter() && own.identity() == ConfigurationMember.UNKNOWN_IDENTITY))
-        .isEmpty()) {
+    if (configuration.member(member).filter(ConfigurationMember::mayLead).isEmpty()) {
       throw new Violation(
           Invariant.WITNESS_NEVER_LEADS,
           "%s lets %s lead with %s".formatted(id, member, configuration));

@@ -21,6 +21,7 @@ import io.github.election4j.core.testkit.TestOptions;
 import io.github.election4j.simulation.messages.Cluster.World;
 import io.github.election4j.simulation.messages.NodeFaults.Hazard;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.VoteRecord;
 import io.github.election4j.wire.VoteRecordCodec;
@@ -228,13 +229,27 @@ public final class SimulatedNode {
     process.start();
   }
 
-  /** Restarts a witness without priority 0, as an operator must to let it lead. */
+  /**
+   * Restarts a witness without priority 0, as an operator must to let it lead. An initial witness
+   * waits until it is recorded, because its new priority would apply without a change of members.
+   */
   void restartWithoutPriorityZero() {
-    if (options.priority() == 0) {
-      options = options.withPriority(Member.DEFAULT_PRIORITY);
-      crash();
-      start();
+    if (options.priority() > 0) {
+      return;
     }
+    if (store
+        .load()
+        .map(VoteRecord::configuration)
+        .orElseGet(() -> cluster.firstConfiguration(this))
+        .member(id())
+        .filter(own -> own.identity() == ConfigurationMember.UNKNOWN_IDENTITY)
+        .isPresent()) {
+      world.timeline().after(heartbeatNanos(), this::restartWithoutPriorityZero);
+      return;
+    }
+    options = options.withPriority(Member.DEFAULT_PRIORITY);
+    crash();
+    start();
   }
 
   /** Ends the process at once; nothing of it is left but what is durable. */
