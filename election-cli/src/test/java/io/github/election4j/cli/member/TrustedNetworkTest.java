@@ -92,6 +92,8 @@ class TrustedNetworkTest {
     assertTrue(output.toString(StandardCharsets.UTF_8).matches("(?s).*" + VARIABLE + " +false.*"));
     assertEquals(2, check(Map.of(VARIABLE, "maybe"), member));
     assertEquals(List.of(VARIABLE), refusedSettings());
+    assertEquals(2, check(Map.of(VARIABLE, "maybe"), "--id a --member a=" + REMOTE));
+    assertEquals(List.of(VARIABLE), refusedSettings());
   }
 
   @Test
