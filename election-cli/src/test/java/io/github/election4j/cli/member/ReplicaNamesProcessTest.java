@@ -174,7 +174,10 @@ class ReplicaNamesProcessTest {
     String address = "[0:0:0:0:0:0:0:1]:" + port;
     String id = ReplicaList.memberAt(address).id();
     try (ElectionImage replica =
-        start("", "run --json --replica-address ::1 --replica-staleness 1s " + list)) {
+        start(
+            "",
+            "run --json --replica-address ::1 --replica-staleness 1s --minimum-founders 1 "
+                + list)) {
       replica.awaitLine(
           line ->
               EventLine.fromJson(line).kind() == EventKind.LEADERSHIP_GAINED && line.contains(id));

@@ -4,6 +4,8 @@
  */
 package io.github.election4j.cli.testkit;
 
+import io.github.election4j.cli.console.MessageLogger;
+import io.github.election4j.internal.log.Loggers;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -15,8 +17,8 @@ import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
  * Captures standard error while a test class runs, and prints the captured output if a test fails.
- * Every class that starts members in this JVM needs this extension, because the command's loggers
- * ignore the build's logging configuration.
+ * It also installs the command's logger, as {@code Main} does. Every class that starts members in
+ * this JVM needs this extension, because that logger ignores the build's logging configuration.
  */
 public final class CapturedLog implements BeforeAllCallback, AfterAllCallback, TestWatcher {
 
@@ -42,6 +44,7 @@ public final class CapturedLog implements BeforeAllCallback, AfterAllCallback, T
     if (CLASSES.getAndIncrement() == 0) {
       WRITTEN.reset();
     }
+    Loggers.replaceWith(MessageLogger::new);
     System.setErr(new PrintStream(WRITTEN, true, StandardCharsets.UTF_8));
   }
 

@@ -329,6 +329,7 @@ class CustomTransportTest {
                 .member("a", "a")
                 .member("b", "b")
                 .member("c", "c")
+                .minimumFounders(2)
                 .transport(direct);
         members.add(
             (keepVotes ? builder.stateDirectory(folder.resolve(id)) : builder.volatileVotes())

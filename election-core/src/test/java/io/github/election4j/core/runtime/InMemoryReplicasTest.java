@@ -112,6 +112,7 @@ class InMemoryReplicasTest {
         Election replica =
             Election.builder()
                 .replicas(addresses)
+                .minimumFounders(1)
                 .replicaAddress("a")
                 .replicaStaleness(Duration.ZERO)
                 .transport(network.transport())

@@ -72,7 +72,7 @@ class ManyGroupsLogTest {
       "A witness that syncMembers lets lead in many groups warns in a few lines, and their count"
           + " advises no common command if its addresses differ")
   void promotedWitness() throws Exception {
-    List<String> lines = linesUntilCount("was started with priority 0");
+    List<String> lines = linesUntilCount("so it never leads");
 
     assertTrue(lines.size() < GROUPS / 10, lines::toString);
     assertTrue(lines.getFirst().contains(" --priority 0 --group g"), lines::toString);

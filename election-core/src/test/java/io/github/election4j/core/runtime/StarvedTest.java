@@ -96,6 +96,7 @@ class StarvedTest {
       Election election =
           Election.builder()
               .replicas("one")
+              .minimumFounders(1)
               .replicaAddress("one")
               .transport(new DirectBytes())
               .start();

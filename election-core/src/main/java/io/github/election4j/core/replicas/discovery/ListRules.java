@@ -21,8 +21,8 @@ import java.util.OptionalLong;
  *
  * <ul>
  *   <li><b>An answer omits a running process.</b> The start refuses a name that can only return the
- *       caller. {@code minimumFounders} prevents small clusters, and a cluster of one causes a
- *       warning. The leader warns of an unlisted member, and of a second cluster in its list.
+ *       caller. {@code minimumFounders} keeps a replica that finds only itself from forming a
+ *       cluster. The leader warns of an unlisted member, and of a second cluster in its list.
  *   <li><b>Selectors differ, or match another application.</b> The same checks apply. A process
  *       that its own selector does not match stays out, and logs why.
  *   <li><b>An answer has an address of another application,</b> because the answer or a pod's
