@@ -19,7 +19,10 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class ShutdownHook {
 
-  final Thread thread = SystemPlatform.INSTANCE.newPlatformThread("election-shutdown", this::run);
+  private static final String NAME = "election-shutdown";
+
+  /** Created by {@link #add}, because a native image must not hold a thread from its build. */
+  volatile Optional<Thread> thread = Optional.empty();
 
   /** Makes a change of {@link #members} atomic with the registration of {@link #thread}. */
   private final ReentrantLock lock = new ReentrantLock();
@@ -32,7 +35,8 @@ final class ShutdownHook {
     lock.lock();
     try {
       if (members.isEmpty() || Loggers.isJvmShuttingDown()) {
-        Runtime.getRuntime().addShutdownHook(thread);
+        thread = Optional.of(SystemPlatform.INSTANCE.newPlatformThread(NAME, this::run));
+        Runtime.getRuntime().addShutdownHook(thread.orElseThrow());
       }
       members.put(member, Optional.ofNullable(Thread.currentThread().getContextClassLoader()));
     } finally {
@@ -44,7 +48,7 @@ final class ShutdownHook {
     lock.lock();
     try {
       if (members.remove(member) != null && members.isEmpty()) {
-        Runtime.getRuntime().removeShutdownHook(thread);
+        Runtime.getRuntime().removeShutdownHook(thread.orElseThrow());
       }
     } catch (IllegalStateException processIsEnding) {
       // The hook runs already, or will find no member.
@@ -55,7 +59,7 @@ final class ShutdownHook {
 
   private void run() {
     for (var member : members.entrySet()) {
-      thread.setContextClassLoader(member.getValue().orElse(null));
+      Thread.currentThread().setContextClassLoader(member.getValue().orElse(null));
       member.getKey().beginClose();
     }
     members.keySet().forEach(Election::close);

@@ -65,7 +65,7 @@ class ShutdownHookTest {
     application.setContextClassLoader(new ClassLoader(getClass().getClassLoader()) {});
     application.start();
     Election first = start.get();
-    Thread hook = hosts.shutdownHook.thread;
+    Thread hook = hosts.shutdownHook.thread.orElseThrow();
     Election second = start();
 
     first.close();
@@ -82,7 +82,7 @@ class ShutdownHookTest {
           + " for the close")
   void hookStaysUntilTheEnd() throws Exception {
     Election election = start();
-    Thread hook = hosts.shutdownHook.thread;
+    Thread hook = hosts.shutdownHook.thread.orElseThrow();
     CountDownLatch leads = new CountDownLatch(1);
     CompletableFuture<Boolean> wasThere = new CompletableFuture<>();
     election.whileLeader(
