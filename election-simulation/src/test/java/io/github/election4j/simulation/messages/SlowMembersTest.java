@@ -147,6 +147,13 @@ class SlowMembersTest {
     assertElects(LOCAL, seed);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {144501401, 144502315, 144504553})
+  @DisplayName("A leader with a distant quorum keeps its lease when the promise shrinks again")
+  void shrinksWithDistantQuorum(long seed) {
+    elects(seed);
+  }
+
   private static void assertElects(MachineSettings settings, long seed) {
     DefaultCluster cluster =
         new DefaultCluster(SettingsPlan.alike(seed % 3 == 0 ? 5 : 3, settings), seed);

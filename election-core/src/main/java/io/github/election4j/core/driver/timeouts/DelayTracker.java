@@ -30,6 +30,9 @@ public final class DelayTracker {
    */
   private static final long NANOS_PER_ELECTION = TimeUnit.MILLISECONDS.toNanos(2);
 
+  /** So many elections cause no noticeable load, even if each sends its own heartbeats. */
+  private static final int FEW_ELECTIONS = 10;
+
   /** How long a recurring delay keeps the timeouts lengthened. See {@link DelayMemory}. */
   public static final Duration DEFAULT_PERIOD = Duration.ofMinutes(5);
 
@@ -58,6 +61,10 @@ public final class DelayTracker {
 
   void onElectionEnded() {
     running.decrementAndGet();
+  }
+
+  boolean hasFewElections() {
+    return running.get() <= FEW_ELECTIONS;
   }
 
   /** Returns the delay that this process expects from the number of its running elections. */
