@@ -18,6 +18,7 @@ public final class Service {
             .member("a", "127.0.0.1:7400")
             .member("b", "127.0.0.1:7401")
             .member("c", "127.0.0.1:7402")
+            .minimumFounders(2) // The script starts a last. Omit this in a real service.
             .priority(id.equals("c") ? 0 : 1)
             .stateDirectory(Path.of("state", id))
             .listener(

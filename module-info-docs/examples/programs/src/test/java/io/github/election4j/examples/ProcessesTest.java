@@ -50,10 +50,14 @@ class ProcessesTest {
   private final List<String> members = new ArrayList<>();
   private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
   private Process process;
+  private Election next;
 
   @AfterEach
   void end() throws IOException {
     process.destroyForcibly().onExit().join();
+    if (next != null) {
+      next.close();
+    }
     System.err.print(Files.readString(folder.resolve("errors")));
   }
 
@@ -66,7 +70,7 @@ class ProcessesTest {
     try (Election voter = voter("http")) {
       assertEquals("a", voter.awaitLeader(PATIENCE).id());
       assertConsumes();
-      assertReplaced("http", process::destroyForcibly);
+      assertReplaced(process::destroyForcibly);
     }
   }
 
@@ -84,7 +88,7 @@ class ProcessesTest {
       Await.until("the program reports that it leads", () -> answers(leads));
       URL ready = URI.create(alive.replace("/alive", "/ready")).toURL();
       Await.until("the program reports that it is ready", () -> answers(ready));
-      assertReplaced("udp", process.toHandle()::destroy);
+      assertReplaced(process.toHandle()::destroy);
       assertEquals("closed", nextLine());
     }
   }
@@ -99,7 +103,7 @@ class ProcessesTest {
     try (Election voter = voter("socket")) {
       assertEquals("a", voter.awaitLeader(PATIENCE).id());
       assertConsumes();
-      assertReplaced("socket", process.toHandle()::destroy);
+      assertReplaced(process.toHandle()::destroy);
     }
   }
 
@@ -194,19 +198,22 @@ class ProcessesTest {
     }
   }
 
-  private void assertReplaced(String transport, Runnable ending) throws Exception {
-    try (Election next = member("b", transport).start()) {
-      long term = next.awaitLeader(PATIENCE).term();
-      CountDownLatch leads = new CountDownLatch(1);
-      next.whileLeader(leadership -> leads.countDown());
-      ending.run();
-      assertTrue(leads.await(PATIENCE.toSeconds(), TimeUnit.SECONDS), "the other member leads");
-      assertTrue(next.leader().orElseThrow().term() > term);
-    }
+  private void assertReplaced(Runnable ending) throws Exception {
+    long term = next.awaitLeader(PATIENCE).term();
+    CountDownLatch leads = new CountDownLatch(1);
+    next.whileLeader(leadership -> leads.countDown());
+    next.eligible(true);
+    ending.run();
+    assertTrue(leads.await(PATIENCE.toSeconds(), TimeUnit.SECONDS), "the other member leads");
+    assertTrue(next.leader().orElseThrow().term() > term);
   }
 
-  /** It votes and never leads, so that the process is elected first. */
+  /**
+   * Starts the witness c, which votes and never leads. The first election also needs b, which is
+   * ineligible for now, so that the process is elected first.
+   */
   private Election voter(String transport) {
+    next = member("b", transport).eligible(false).start();
     return member("c", transport).priority(0).start();
   }
 
