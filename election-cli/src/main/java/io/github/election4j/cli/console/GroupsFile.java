@@ -128,7 +128,7 @@ final class GroupsFile {
       throw refusal(text, "only a group name; a comment must begin with #");
     }
     checkName(cells.getFirst());
-    if (cells.size() > 1 && !inList) {
+    if (cells.size() > 1 && !inList && !differInNumbersOnly(cells)) {
       throw new IllegalArgumentException(
           "%s has a second column, %s; expected %s, without a header or other columns; if all columns are group names, put each name on its own line"
               .formatted(quote(text), quote(cells.get(1)), EXPECTED));
@@ -148,6 +148,13 @@ final class GroupsFile {
     if (cell.endsWith(":")) {
       throw refusal(cell, "a name that does not end with a colon, or a # before a title");
     }
+  }
+
+  /** Cells such as shard-1 and shard-2 are group names, never the columns of a table. */
+  private static boolean differInNumbersOnly(List<String> cells) {
+    List<String> forms = cells.stream().map(cell -> cell.replaceAll("[0-9]+", "0")).toList();
+    return forms.getFirst().chars().anyMatch(Character::isLetter)
+        && forms.stream().allMatch(forms.getFirst()::equals);
   }
 
   private static IllegalArgumentException refusal(String found, String expected) {
