@@ -424,6 +424,8 @@ class GivenPropertiesTest {
     assertEquals(1, faults.size(), faults::toString);
     assertTrue(faults.getFirst().endsWith("set minimum-founders to 1"), faults::toString);
     assertEquals(1, founders(own[0], own[1], "minimum-founders=1"));
+    assertEquals(1, faults(builder(own[0] + ",", own[1])).size());
+    assertEquals(1, founders("replicas=in-process", "replica-address=in-process"));
   }
 
   @Test

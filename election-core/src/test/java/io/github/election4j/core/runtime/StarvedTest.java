@@ -96,7 +96,6 @@ class StarvedTest {
       Election election =
           Election.builder()
               .replicas("one")
-              .minimumFounders(1)
               .replicaAddress("one")
               .transport(new DirectBytes())
               .start();
