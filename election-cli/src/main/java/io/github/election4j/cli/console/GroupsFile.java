@@ -15,9 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a file that contains one group name per line, or a single list of names. An ambiguous line
- * is rejected, because a misread name would create an unintended group, whose state would remain in
- * the state directory.
+ * Reads a file that contains one group name per line, a single list of names, or lines of names
+ * that differ only in their numbers. An ambiguous line is rejected, because a misread name would
+ * create an unintended group, whose state would remain in the state directory.
  */
 final class GroupsFile {
 

@@ -21,13 +21,13 @@ class MachineSettingsTest {
 
   @Test
   @DisplayName(
-      "isDistant() returns true if three round trips to a peer take longer than the lease"
+      "isDistant() returns true if four round trips to a peer take longer than the lease"
           + " minus one heartbeat interval")
   void distance() {
     long tolerated = settings.leastToleratedNanos();
     assertEquals(MachineDriver.LEASE - MachineDriver.HEARTBEAT, tolerated / MILLISECOND);
-    assertFalse(settings.isDistant(tolerated / 3, settings.promiseNanos()));
-    assertTrue(settings.isDistant(tolerated / 3 + 1, settings.promiseNanos()));
+    assertFalse(settings.isDistant(tolerated / 4, settings.promiseNanos()));
+    assertTrue(settings.isDistant(tolerated / 4 + 1, settings.promiseNanos()));
   }
 
   @Test

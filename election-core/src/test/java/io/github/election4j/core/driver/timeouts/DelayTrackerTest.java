@@ -5,9 +5,12 @@
 package io.github.election4j.core.driver.timeouts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.core.driver.context.Delay;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,5 +48,16 @@ class DelayTrackerTest {
       delays.onElectionEnded();
     }
     assertEquals(Delay.NONE, delays.longest(0));
+  }
+
+  @Test
+  @DisplayName("A process has few elections while at most ten are running")
+  void fewElections() {
+    IntStream.range(0, 10).forEach(any -> delays.onElectionStarted());
+    assertTrue(delays.hasFewElections());
+    delays.onElectionStarted();
+    assertFalse(delays.hasFewElections());
+    delays.onElectionEnded();
+    assertTrue(delays.hasFewElections());
   }
 }
