@@ -43,7 +43,7 @@ public interface HostedMember {
 
   /**
    * Returns the {@link System#nanoTime} at which the lease of {@code term} ends, or empty if this
-   * member has no such lease any more. Unlike {@code Leadership.remaining()}, this method also
+   * member holds no lease of that term. Unlike {@code Leadership.remaining()}, this method also
    * follows the renewals during a hand-over.
    */
   OptionalLong leaseUntilNanos(long term);

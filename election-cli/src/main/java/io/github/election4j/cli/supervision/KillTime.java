@@ -14,7 +14,7 @@ final class KillTime {
 
   /**
    * The time that a program still gets if its SIGTERM is late, as after a pause of the whole
-   * machine. A signal handler may have to release something that would otherwise be held for ever,
+   * machine. A signal handler may have to release something that would otherwise be held forever,
    * such as a floating address.
    */
   private static final long AFTER_LATE_SIGNAL_NANOS = Duration.ofSeconds(1).toNanos();
