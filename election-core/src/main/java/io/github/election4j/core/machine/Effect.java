@@ -52,7 +52,8 @@ public sealed interface Effect {
   /**
    * Stops the transport from repeating this leader's heartbeats, so that confirmations of those
    * heartbeats cannot renew the lease in a later {@link NodeView}. Emitted when the lease is lost,
-   * and before a new configuration is published or sent (design, section 4 rule 16, Repetition).
+   * when the promise changes its length, and before a new configuration is published or sent
+   * (design, section 4 rule 16, Repetition). The driver may answer with {@link Input.LeaseRenewed}.
    */
   record StopRepeating() implements Effect {}
 

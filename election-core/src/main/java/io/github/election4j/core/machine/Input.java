@@ -94,6 +94,13 @@ public sealed interface Input {
    */
   record LeaseExpired(long term) implements Input {}
 
+  /**
+   * Repeated heartbeats renewed the published lease of {@code term} until {@code untilNanos}, and
+   * the previous step stopped them before their confirmations were reported (design, section 4 rule
+   * 18, Every published lease counts).
+   */
+  record LeaseRenewed(long term, long untilNanos) implements Input {}
+
   /** The transport has stopped repeating this leader's heartbeat to a peer. */
   record RepetitionEnded() implements Input {}
 

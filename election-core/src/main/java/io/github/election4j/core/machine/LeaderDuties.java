@@ -45,9 +45,6 @@ final class LeaderDuties {
   private final StepDown stepDown;
   private final BootstrapRules bootstrap;
 
-  /** The promise length of the repetitions that the previous step has stopped, or 0. */
-  private long stoppedPromiseNanos;
-
   LeaderDuties(RaftState state, StepDown stepDown, BootstrapRules bootstrap) {
     this.state = state;
     this.stepDown = stepDown;
@@ -297,6 +294,33 @@ final class LeaderDuties {
     renewLease(nowNanos);
   }
 
+  /**
+   * Takes account of a renewal that only the published lease has. Safety: a task may rely on {@code
+   * untilNanos}. The promise to itself makes this node report that time with its votes, also after
+   * a restart. The longer lease keeps a leader from changing the voters again too soon (see {@link
+   * #restsOnPresentVoters}).
+   */
+  void onLeaseRenewed(long term, long untilNanos, long nowNanos) {
+    if (NanoTime.isDue(untilNanos, nowNanos)) {
+      return;
+    }
+    // The length is at least the length in force, or the vote record would be lowered below the
+    // promise that this leader still requests.
+    long promiseNanos =
+        Math.max(
+            state.promiseInForceNanos(),
+            Lease.promiseNanos(untilNanos - nowNanos, state.settings.maxClockDrift()));
+    long sentNanos = untilNanos - state.settings.leaseNanos(promiseNanos);
+    state.promise(term, state.sender(), sentNanos, promiseNanos);
+    if (state.role() instanceof Leader leading) {
+      long latest = NanoTime.later(leading.tenure().leaseUntilNanos(), untilNanos);
+      state.updateRoleState(
+          leading
+              .with(leading.tenure().withLease(latest))
+              .with(leading.change().withFrozenLease(latest)));
+    }
+  }
+
   // ---- stretching (design, section 7)
 
   /**
@@ -307,24 +331,11 @@ final class LeaderDuties {
   void adjustPromise(long nowNanos) {
     if (!isReleased() && state.promiseForHeartbeats() != state.promiseInForceNanos()) {
       state.promiseToSelf(nowNanos);
-      stoppedPromiseNanos = state.promiseInForceNanos();
       state.useTimesOf(state.promiseForHeartbeats());
       state.emit(new Effect.StopRepeating());
       state.updateRoleState(leading().with(leading().progress().dueAt(nowNanos)));
       sendHeartbeats(nowNanos);
     }
-  }
-
-  /**
-   * Renews the leader's promise to itself with the previous length, in the step after {@link
-   * #adjustPromise} has shortened it. Safety: if that step was paused, the transport has gone on
-   * renewing the published lease with the longer promise, and a task may rely on that lease.
-   */
-  void promiseForStoppedBeats(long nowNanos) {
-    if (stoppedPromiseNanos > state.promiseInForceNanos() && state.role() instanceof Leader) {
-      state.promise(state.term(), state.sender(), nowNanos, stoppedPromiseNanos);
-    }
-    stoppedPromiseNanos = 0;
   }
 
   /** The length of promise that this leader wants from a peer. */

@@ -75,6 +75,11 @@ public record Lease(boolean held, long fromNanos, long untilNanos) {
     return (long) (promiseNanos * (1 - maxClockDrift) / (1 + maxClockDrift));
   }
 
+  /** The inverse of {@link #lengthNanos}: the length of promise that covers such a lease. */
+  static long promiseNanos(long lengthNanos, double maxClockDrift) {
+    return (long) (lengthNanos * (1 + maxClockDrift) / (1 - maxClockDrift));
+  }
+
   /**
    * Returns the end of the lease that one promise supports. The lease counts from {@code
    * sentNanos}, when the leader sent the request for the promise.

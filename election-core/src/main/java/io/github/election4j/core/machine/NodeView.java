@@ -35,6 +35,11 @@ public record NodeView(
     return role == Role.LEADER && term == ofTerm && lease.held();
   }
 
+  /** Whether this view is of {@code ofTerm}, and its lease ends later than {@code other}. */
+  public boolean outlasts(long ofTerm, Lease other) {
+    return term == ofTerm && lease.untilNanos() - other.untilNanos() > 0;
+  }
+
   /** How long the node stays active without a renewal; 0 if it is not active. */
   public long remainingNanos(long nowNanos) {
     return isActive(nowNanos) ? lease.untilNanos() - nowNanos : 0;

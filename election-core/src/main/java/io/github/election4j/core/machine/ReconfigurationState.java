@@ -66,6 +66,10 @@ record ReconfigurationState(
         Optional.of(before), leaseUntilNanos, wanted, removedPeers, reportDue);
   }
 
+  ReconfigurationState withFrozenLease(long untilNanos) {
+    return previous.map(before -> unconfirmed(before, untilNanos)).orElse(this);
+  }
+
   ReconfigurationState confirmed() {
     return new ReconfigurationState(Optional.empty(), 0, wanted, removedPeers, reportDue);
   }

@@ -91,7 +91,21 @@ class ExpiredLeaseTest {
           + " time does not renew the lease")
   void lateConfirmation(Reader reader) {
     expireFor(reader);
-    view.renew(first, leading(1, 200), 99);
+    view.renew(current -> leading(1, 200), 99);
+    assertExpiredForAll();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @DisplayName(
+      "A renewal that is paused while another thread sees the lease as expired is not published")
+  void pausedRenewal(Reader reader) {
+    view.renew(
+        current -> {
+          expireFor(reader);
+          return leading(1, 200);
+        },
+        99);
     assertExpiredForAll();
   }
 
@@ -115,7 +129,7 @@ class ExpiredLeaseTest {
   void nextTerm(Reader reader) {
     expireFor(reader);
     view.publish(leading(2, 150));
-    view.renew(view.current(), leading(2, 200), 100);
+    view.renew(current -> leading(2, 200), 100);
     assertEquals(100, view.leadership(2).remaining().toNanos());
     assertFalse(leadership.isValid());
   }
@@ -128,7 +142,7 @@ class ExpiredLeaseTest {
   void pausedReader(Reader reader) {
     clock.pause =
         () -> {
-          view.renew(first, leading(1, 200), 50);
+          view.renew(current -> leading(1, 200), 50);
           clock.nowNanos = 150;
         };
     assertTrue(isValidFor(reader));

@@ -343,6 +343,7 @@ class IllegalEdgesTest {
       SENDERS.forEach(sender -> inputs.add(new Input.ProcessDead(sender, 1)));
       inputs.add(new Input.ClockJumped(60_000_000_000L));
       inputs.add(new Input.LeaseExpired(machine.term()));
+      inputs.add(new Input.LeaseRenewed(machine.term(), machine.nowNanos() + 100_000_000L));
       inputs.add(new Input.Failed("the disk is full"));
     }
 

@@ -17,6 +17,7 @@ import io.github.election4j.Role;
 import io.github.election4j.core.machine.Input.HeartbeatsAcked.Beat;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
+import io.github.election4j.wire.PeerRequest.Release;
 import io.github.election4j.wire.PeerRequest.TimeoutNow;
 import io.github.election4j.wire.PeerRequest.VoteRequest;
 import io.github.election4j.wire.Verdict;
@@ -291,15 +292,95 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A leader that pauses while it shortens its promise still owes the longer promise")
-  void promisesForStoppedBeats() {
+  @DisplayName(
+      "Design, section 4 rule 18: a leader that pauses while it shortens its promise still owes,"
+          + " and stores, the longer promise")
+  void renewedWhileShortening() {
     MachineDriver a = stretchedByB();
     want(a, 0);
 
-    // Until StopRepeating takes effect, beats renew the published lease with the longer promise.
-    a.standStill(CEILING).pass(0);
+    pauseWhileBeatsRenew(a, CEILING, CEILING);
 
-    assertEquals(CEILING, reported(a));
+    assertTrue(a.durable().orElseThrow().longestPromiseNanos() >= CEILING * MILLISECOND);
+    assertEquals(CEILING, reported(a), 1);
+  }
+
+  @Test
+  @DisplayName(
+      "Design, section 4 rule 18: a leader that pauses while it steps down reports the renewed"
+          + " lease with its vote")
+  void renewedWhileSteppingDown() {
+    MachineDriver a = leading("a", "b", "c");
+    a.step(new Input.ResetRequested());
+
+    pauseWhileBeatsRenew(a, 100, 150);
+
+    assertEquals(100, reported(a.standStill(50)), 1);
+  }
+
+  @Test
+  @DisplayName(
+      "Design, section 4 rule 18: a vote that is granted in the step that ends the lease reports a"
+          + " whole promise")
+  void votesWhileSteppingDown() {
+    MachineDriver a = stretchedByB();
+
+    assertEquals(CEILING, reported(a.standStill(2 * CEILING)));
+  }
+
+  @Test
+  @DisplayName(
+      "Design, section 4 rule 18: a renewal during the first step of a hand-over does not delay the"
+          + " successor")
+  void renewedWhileHandingOver() {
+    MachineDriver a = leading("a", "b", "c");
+    long term = a.term();
+    a.step(new Input.ResignRequested(Optional.of("b")));
+    pauseWhileBeatsRenew(a, 20, 150);
+
+    a.step(new Input.TasksEnded(term));
+
+    Optional<Release> release = Optional.of(new Release("a", term));
+    assertEquals(0, a.askVote("b", term + 1, release).remainingPromiseNanos());
+  }
+
+  @Test
+  @DisplayName(
+      "Design, section 4 rule 18: after a renewal during a change of voters, the next change waits"
+          + " until the new voters have promised the renewed lease")
+  void renewedWhileChangingVoters() {
+    MachineDriver a = leading("a", "b", "c", "d", "e");
+    a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b", "c")));
+    ConfigurationId firstChange = a.configurationId();
+
+    pauseWhileBeatsRenew(a, 20, 150);
+    long renewedNanos = a.view().lease().untilNanos();
+    List.of("b", "c").forEach(a::acknowledge);
+
+    assertEquals(a.nowNanos() + SETTINGS.leaseNanos(), renewedNanos);
+    assertEquals(firstChange, a.configurationId());
+    a.pass(50);
+    List.of("b", "c").forEach(a::acknowledge);
+    assertEquals(3, a.configuration().voterCount());
+  }
+
+  @Test
+  @DisplayName(
+      "Design, section 4 rule 18: a short rest of a renewed lease does not lower the stored promise"
+          + " that the leader still requests")
+  void renewedWhileStretched() {
+    MachineDriver a = stretchedByB();
+
+    pauseWhileBeatsRenew(a, CEILING / 2, CEILING * 3 / 4);
+
+    assertEquals(CEILING * MILLISECOND, a.durable().orElseThrow().longestPromiseNanos());
+  }
+
+  /** The last step was paused, and a beat at the end of the pause has renewed the lease. */
+  private static void pauseWhileBeatsRenew(MachineDriver a, long pause, long promise) {
+    a.standStill(pause);
+    long untilNanos = a.nowNanos() + SETTINGS.leaseNanos(promise * MILLISECOND);
+    a.step(new Input.LeaseRenewed(a.term(), untilNanos));
   }
 
   private static long reported(MachineDriver a) {

@@ -14,12 +14,13 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicMarkableReference;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Holds the view of one election that is visible to readers such as {@code isLeader()}. This class
@@ -32,15 +33,41 @@ import java.util.function.Predicate;
  */
 public final class PublishedView {
 
-  /** The current view. The mark is set once a reader has seen that the view's lease has expired. */
-  private final AtomicMarkableReference<NodeView> current;
+  private final AtomicReference<State> state;
 
   private final Clock clock;
   private final LeaseListener leaseListener;
   private final Queue<Runnable> watchers = new ConcurrentLinkedQueue<>();
 
-  /** The most recent lease that ended because a view without a lease was published. */
-  private final AtomicReference<Lease> endedLease = new AtomicReference<>(Lease.NONE);
+  /**
+   * The view and what is known about its leases. They are replaced together, so no thread can see a
+   * lease that is missing from {@code lastLease} and {@code longestRenewal}.
+   *
+   * @param marked whether a reader has seen that the lease of {@code view} has expired
+   * @param lastLease the lease of the latest view that had a lease
+   * @param longestRenewal the view with the latest lease end that {@link #renew} has published in
+   *     that view's term. {@link #publish} may since have replaced it with a shorter lease
+   */
+  private record State(
+      NodeView view, boolean marked, Lease lastLease, Optional<NodeView> longestRenewal) {
+
+    State published(NodeView next) {
+      boolean staysExpired = marked && next.holdsLease(view.term());
+      NodeView shown = staysExpired ? withLease(next, view.lease()) : next;
+      Lease last = shown.lease().equals(Lease.NONE) ? lastLease : shown.lease();
+      return new State(shown, staysExpired, last, longestRenewal);
+    }
+
+    State renewed(NodeView next) {
+      boolean isLongest =
+          longestRenewal.isEmpty() || !longestRenewal.get().outlasts(next.term(), next.lease());
+      return new State(next, false, next.lease(), isLongest ? Optional.of(next) : longestRenewal);
+    }
+
+    State withMark(boolean newMark) {
+      return new State(view, newMark, lastLease, longestRenewal);
+    }
+  }
 
   /** Observes each replacement of the view. Called on the thread that replaced the view. */
   @FunctionalInterface
@@ -50,13 +77,17 @@ public final class PublishedView {
   }
 
   public PublishedView(NodeView first, Clock clock, LeaseListener leaseListener) {
-    this.current = new AtomicMarkableReference<>(first, false);
+    this.state = new AtomicReference<>(new State(first, false, first.lease(), Optional.empty()));
     this.clock = clock;
     this.leaseListener = leaseListener;
   }
 
   public NodeView current() {
-    return requireNonNull(current.getReference());
+    return state().view();
+  }
+
+  private State state() {
+    return requireNonNull(state.get());
   }
 
   /** Whether this member is the active leader at this moment. */
@@ -69,12 +100,14 @@ public final class PublishedView {
    * active. Once the result has fallen to 0, it stays 0 for that term.
    */
   public long remainingNanos(long term) {
-    for (NodeView view = current(); view.holdsLease(term); view = current()) {
+    for (State seen = state(); seen.view().holdsLease(term); seen = state()) {
       long now = clock.nanoTime();
-      // If attemptMark fails, another thread has replaced the view. Retry, because the new view may
-      // have a longer lease.
-      if (!view.lease().isExpired(now) || current.attemptMark(view, true)) {
-        return view.remainingNanos(now);
+      // If compareAndSet fails, another thread has replaced the view. Retry, because the new view
+      // may have a longer lease.
+      if (!seen.view().lease().isExpired(now)
+          || seen.marked()
+          || state.compareAndSet(seen, seen.withMark(true))) {
+        return seen.view().remainingNanos(now);
       }
     }
     return 0;
@@ -82,21 +115,25 @@ public final class PublishedView {
 
   /** Whether a reader has seen the published lease expire. Such a lease can never be extended. */
   public boolean isMarkedExpired() {
-    return current.isMarked();
+    return state().marked();
   }
 
   /**
-   * Returns the remaining time of the latest lease, even if this member no longer leads. The result
-   * is at least the configured lease length. It is capped at the longest lease that the settings
-   * allow, because a sole voter's lease never ends.
+   * Returns the remaining time of the latest lease, or of a renewal that ends later, even if this
+   * member no longer leads. The result is at least the configured lease length. It is capped at the
+   * longest lease that the settings allow, because a sole voter's lease never ends.
    */
   public long leaseLeftNanos(MachineSettings settings, long nowNanos) {
-    Lease lease = current().lease();
-    Lease latest = lease.equals(Lease.NONE) ? requireNonNull(endedLease.get()) : lease;
+    State seen = state();
+    Lease renewal = seen.longestRenewal().map(NodeView::lease).orElse(Lease.NONE);
     return Math.clamp(
-        latest.equals(Lease.NONE) ? 0 : latest.untilNanos() - nowNanos,
+        Math.max(leftNanos(seen.lastLease(), nowNanos), leftNanos(renewal, nowNanos)),
         settings.leaseNanos(),
         settings.leaseNanos(settings.maxPromiseNanos()));
+  }
+
+  private static long leftNanos(Lease lease, long nowNanos) {
+    return lease.equals(Lease.NONE) ? 0 : lease.untilNanos() - nowNanos;
   }
 
   /**
@@ -107,17 +144,10 @@ public final class PublishedView {
    * during the close cannot make the closed member lead again.
    */
   public boolean publish(NodeView next) {
-    for (NodeView before = current(); !before.isEnded(); before = current()) {
-      boolean marked = current.isMarked();
-      boolean staysExpired = marked && next.holdsLease(before.term());
-      NodeView view = staysExpired ? withLease(next, before.lease()) : next;
-      boolean endsLease = view.lease().equals(Lease.NONE) && !before.lease().equals(Lease.NONE);
-      // Set endedLease before replacing the view, so that every reader of the new view sees it.
-      if (endsLease && !trySetEndedLease(before.lease())) {
-        continue;
-      }
-      if (current.compareAndSet(before, view, marked, staysExpired)) {
-        leaseListener.onLease(before.lease(), view.lease(), clock.nanoTime());
+    for (State before = state(); !before.view().isEnded(); before = state()) {
+      State after = before.published(next);
+      if (state.compareAndSet(before, after)) {
+        leaseListener.onLease(before.view().lease(), after.view().lease(), clock.nanoTime());
         notifyWatchers();
         return true;
       }
@@ -125,30 +155,34 @@ public final class PublishedView {
     return false;
   }
 
-  /**
-   * Stores {@code lease} in {@link #endedLease}, or returns false if another thread has published a
-   * different lease in the meantime. A thread that was paused must not restore an older lease, or
-   * the port could close before the latest lease has expired.
-   */
-  private boolean trySetEndedLease(Lease lease) {
-    Lease known = endedLease.get();
-    return current().lease().equals(lease) && endedLease.compareAndSet(known, lease);
-  }
-
   private static NodeView withLease(NodeView view, Lease lease) {
     return new NodeView(view.role(), view.term(), view.leader(), lease, view.cluster());
   }
 
   /**
-   * Replaces {@code view} with {@code renewed}, which extends the lease. Does nothing if a reader
-   * has marked the lease as expired, or if another view has been published in the meantime. In the
-   * latter case, the next confirmed heartbeat renews the new view, using the new view's voters.
+   * Replaces the view with the result of {@code renewal}, which extends the lease. Does nothing if
+   * a reader has marked the lease as expired, or if {@link #publish} or {@link #endRenewals} is
+   * called while {@code renewal} runs. After a {@code publish}, the next confirmed heartbeat renews
+   * the new view, using the new view's voters.
    */
-  public void renew(NodeView view, NodeView renewed, long nowNanos) {
-    if (!renewed.lease().equals(view.lease())
-        && current.compareAndSet(view, renewed, false, false)) {
-      leaseListener.onLease(view.lease(), renewed.lease(), nowNanos);
+  public void renew(UnaryOperator<NodeView> renewal, long nowNanos) {
+    State before = state();
+    Lease lease = before.view().lease();
+    NodeView renewed = renewal.apply(before.view());
+    if (!before.marked()
+        && !renewed.lease().equals(lease)
+        && state.compareAndSet(before, before.renewed(renewed))) {
+      leaseListener.onLease(lease, renewed.lease(), nowNanos);
     }
+  }
+
+  /**
+   * Cancels each {@link #renew} that is in progress, and returns the view of the longest renewal.
+   * Call this after the repetitions have ended, so that the result is final.
+   */
+  public Optional<NodeView> endRenewals() {
+    // An equal copy of the state makes the compareAndSet of a paused renewal fail.
+    return state.updateAndGet(seen -> seen.withMark(seen.marked())).longestRenewal();
   }
 
   /**
