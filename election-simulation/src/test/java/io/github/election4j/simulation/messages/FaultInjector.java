@@ -79,7 +79,12 @@ final class FaultInjector {
     SplittableRandom random = randoms.get(kind).split();
     Runnable healing = strike(kind, random);
     underWay.add(healing);
-    cluster.timeline().after(duration(random), () -> heal(healing));
+    // A stalled leader needs time for the promises of the followers that are cut off to expire.
+    long nanos =
+        kind == FaultKind.STALLED_LEADER
+            ? 6 * cluster.plan().cluster().maxElectionNanos()
+            : duration(random);
+    cluster.timeline().after(nanos, () -> heal(healing));
   }
 
   private void heal(Runnable healing) {
@@ -115,6 +120,7 @@ final class FaultInjector {
         yield new NothingToEnd();
       }
       case INELIGIBLE -> new NodeFaults(cluster, random).makeIneligible();
+      case STALLED_LEADER -> new StalledLeader(cluster, random).strike();
       case RECOVERY, WIPED_DISK -> new NothingToEnd();
       default -> {
         new NodeFaults(cluster, random).strike(kind, duration(random));

@@ -78,7 +78,11 @@ enum FaultKind {
   /** Some nodes are lost for good, and the others are given themselves as members, offline. */
   RECOVERY,
   /** A node is not eligible for a while, also across restarts and from its first start. */
-  INELIGIBLE;
+  INELIGIBLE,
+  /**
+   * The leader's thread stalls in a step that stops its beats, while some followers are cut off.
+   */
+  STALLED_LEADER;
 
   /** All that change the members. */
   static final Set<FaultKind> OF_MEMBERS =

@@ -106,31 +106,49 @@ record NodeFaults(FaultyCluster cluster, SplittableRandom random) {
   static final class Hazard {
 
     private final Runnable strike;
-    private boolean waitsForWrite;
+    private Awaited awaited;
     private int effectsLeft;
 
-    private Hazard(boolean waitsForWrite, int effectsLeft, Runnable strike) {
-      this.waitsForWrite = waitsForWrite;
+    /** What must happen before the effects are counted. */
+    private enum Awaited {
+      NOTHING,
+      WRITE,
+      STEP_THAT_STOPS_BEATS
+    }
+
+    private Hazard(Awaited awaited, int effectsLeft, Runnable strike) {
+      this.awaited = awaited;
       this.effectsLeft = effectsLeft;
       this.strike = strike;
     }
 
     static Hazard after(int effects, Runnable strike) {
-      return new Hazard(false, effects, strike);
+      return new Hazard(Awaited.NOTHING, effects, strike);
     }
 
     /** Strikes when a record is about to be written, or that many effects later. */
     static Hazard atWrite(int effectsLater, Runnable strike) {
-      return new Hazard(true, effectsLater, strike);
+      return new Hazard(Awaited.WRITE, effectsLater, strike);
+    }
+
+    /** Strikes before the first effect of the next step that stops the leader's beats. */
+    static Hazard atStopOfBeats(Runnable strike) {
+      return new Hazard(Awaited.STEP_THAT_STOPS_BEATS, 0, strike);
+    }
+
+    void onStep(List<Effect> effects) {
+      if (awaited == Awaited.STEP_THAT_STOPS_BEATS
+          && effects.contains(new Effect.StopRepeating())) {
+        awaited = Awaited.NOTHING;
+      }
     }
 
     /** Asked before each effect. True if this is its moment. */
     boolean isDueBefore(Effect effect) {
-      if (waitsForWrite && !(effect instanceof Effect.Persist)) {
-        return false;
+      if (awaited == Awaited.WRITE && effect instanceof Effect.Persist) {
+        awaited = Awaited.NOTHING;
       }
-      waitsForWrite = false;
-      return effectsLeft-- <= 0;
+      return awaited == Awaited.NOTHING && effectsLeft-- <= 0;
     }
 
     void strike() {

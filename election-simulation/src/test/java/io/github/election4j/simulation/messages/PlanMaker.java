@@ -31,6 +31,12 @@ final class PlanMaker {
 
   private static final int ELIGIBILITY_RUNS = 4;
 
+  private static final int STALLED_LEADER_RUNS = 5;
+
+  /** The other kinds have runs of their own. */
+  private static final Set<FaultKind> COMMON_KINDS =
+      EnumSet.complementOf(EnumSet.of(FaultKind.INELIGIBLE, FaultKind.STALLED_LEADER));
+
   private static final int[] PRIORITIES = {1, 1, 1, 2, 5};
 
   /** One in so many runs mixes the default times with the fixed times of {@code LOCAL}. */
@@ -182,7 +188,7 @@ final class PlanMaker {
   private static Map<FaultKind, Double> intervalsInElections(RunId id, SplittableRandom random) {
     double share = KIND_SHARES[random.nextInt(KIND_SHARES.length)];
     Map<FaultKind, Double> intervals = new EnumMap<>(FaultKind.class);
-    for (FaultKind kind : EnumSet.complementOf(EnumSet.of(FaultKind.INELIGIBLE))) {
+    for (FaultKind kind : COMMON_KINDS) {
       boolean enabled = random.nextDouble() < share;
       double inElections = Math.exp(random.nextDouble() * Math.log(30));
       if (enabled && id.allowed().contains(kind)) {
@@ -195,13 +201,17 @@ final class PlanMaker {
     if (random.nextInt(ELIGIBILITY_RUNS) == 0 && id.allowed().contains(FaultKind.INELIGIBLE)) {
       intervals.put(FaultKind.INELIGIBLE, 0.3 + 3 * random.nextDouble());
     }
+    if (random.nextInt(STALLED_LEADER_RUNS) == 0
+        && id.allowed().contains(FaultKind.STALLED_LEADER)) {
+      intervals.put(FaultKind.STALLED_LEADER, 2 + 6 * random.nextDouble());
+    }
     return intervals;
   }
 
   /** A run that is all about members: they are asked for again before the last are in force. */
   private static void addChangesOfMembers(
       RunId id, Map<FaultKind, Double> intervals, SplittableRandom random) {
-    for (FaultKind kind : FaultKind.values()) {
+    for (FaultKind kind : EnumSet.range(FaultKind.LOSS, FaultKind.INELIGIBLE)) {
       double inElections = 1 + 5 * random.nextDouble();
       if (FaultKind.OF_MEMBERS.contains(kind) && id.allowed().contains(kind)) {
         intervals.put(kind, inElections);

@@ -338,12 +338,10 @@ public final class SimulatedNode {
   void pauseInStep(long nanos) {
     NodeProcess stalled = process;
     boolean wholeProcess = random.nextBoolean();
-    world.trace().add(index(), Trace.Verb.PAUSES, nanos);
     if (wholeProcess) {
       stalled.platform().pause();
     }
-    world.timeline().stall(nanos);
-    world.trace().add(index(), Trace.Verb.GOES_ON, "");
+    stallInStep(nanos);
     if (wholeProcess) {
       world.timeline().after(0, stalled::resume);
     }
@@ -400,6 +398,17 @@ public final class SimulatedNode {
       hazard = Optional.empty();
       due.get().strike();
     }
+  }
+
+  void onStep(List<Effect> effects) {
+    hazard.ifPresent(expected -> expected.onStep(effects));
+  }
+
+  /** Stops only the thread of the running step, so that beats are still confirmed and counted. */
+  void stallInStep(long nanos) {
+    world.trace().add(index(), Trace.Verb.PAUSES, nanos);
+    world.timeline().stall(nanos);
+    world.trace().add(index(), Trace.Verb.GOES_ON, "");
   }
 
   void changeClockRate(long rate) {

@@ -74,6 +74,8 @@ class SimulationTest {
         "10667",
         // Repeated heartbeats renew a long lease while the step that shortens it is paused.
         "77011465",
+        // Repeated heartbeats renew a lease while the step that ends it is paused.
+        "203200353",
         // A successor has seen a later term than the one that is handed over.
         "77000178"
       })

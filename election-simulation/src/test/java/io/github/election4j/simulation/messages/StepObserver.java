@@ -128,6 +128,7 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
     stepNanos = nowNanos;
     world.trace().add(index, Trace.Verb.TAKES, input);
     watch.takes(index, input, instant());
+    node.onStep(effects);
     switch (input) {
       case Input.ReplyReceived received when replies.containsKey(received.reply()) -> {
         OutgoingCall call = replies.remove(received.reply());

@@ -18,7 +18,8 @@
  *   <li>The network loses, delays, duplicates and reorders messages and beats. It has partitions,
  *       including one-way partitions.
  *   <li>Processes pause or crash, even between two effects or during a write. They stall while
- *       their beats continue, and restart with other settings.
+ *       their beats continue, and restart with other settings. In one run of five, a leader stalls
+ *       in a step that stops its beats, while some followers are cut off.
  *   <li>Tasks end late, after their grace period, or not until the faults stop. Jobs are shorter or
  *       longer than the grace period, and run inside or outside a task.
  *   <li>Disks respond late, never, or with an error. They are wiped while a quorum remains, and the
