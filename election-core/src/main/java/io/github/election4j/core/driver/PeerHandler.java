@@ -113,6 +113,9 @@ public final class PeerHandler {
   public void suspect(String peer, Evidence evidence) {
     log.debug(() -> "Evidence that '%s' is gone: %s".formatted(peer, evidence));
     listener.onEvidence(peer, evidence);
+    if (evidence == Evidence.CONNECT_REFUSED) {
+      driver.work().onPeerRefused(peer);
+    }
     driver.setGone(peer, evidence != Evidence.NEW_INCARNATION);
     driver.submit(new Input.PeerSuspected(peer));
   }

@@ -646,7 +646,7 @@ public final class DefaultManualMember implements ManualMember {
     }
 
     @Override
-    public CompletableFuture<Envelope> exchange(String peer, Envelope request) {
+    public CompletableFuture<Envelope> exchange(Member peer, Envelope request) {
       throw new IllegalStateException("a manual election has no peers");
     }
 

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.records;
 
+import io.github.election4j.Member;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.Optional;
@@ -14,6 +15,11 @@ import java.util.Optional;
  */
 public record Members(
     String self, long term, Optional<String> leader, Configuration configuration) {
+
+  /** Returns the id and the address of a member, for a call. */
+  public Optional<Member> find(String id) {
+    return configuration.member(id).map(member -> Member.of(member.id(), member.address()));
+  }
 
   /**
    * Returns the identity of a member, or 0 if the configuration records no identity for the member.

@@ -164,7 +164,7 @@ final class Shutdown {
   private void run(CloseSequence sequence, Duration closeTimeout, Deadline deadline) {
     queued = deadline.remainingNanos() < closeTimeout.toNanos() / 2;
     try {
-      sequence.finish(closeTimeout, Shutdown::blockThenRun, parts.transport()::close);
+      sequence.finish(closeTimeout, Shutdown::blockThenRun, this::closePort);
       if (sequence.hasTimedOut() && mayBeUnreachable) {
         log.warning(UNREACHABLE);
       }
@@ -178,6 +178,16 @@ final class Shutdown {
       // Last, because a JVM that shuts down meanwhile waits only for its hooks.
       hook.close();
       finished.complete(null);
+    }
+  }
+
+  /**
+   * A process that exits during a scheduled run keeps its port until it ends, because the next
+   * leader starts the job as soon as the port refuses connections.
+   */
+  private void closePort() {
+    if (!Loggers.isJvmShuttingDown() || !driver.work().hasScheduledRuns()) {
+      parts.transport().close();
     }
   }
 

@@ -42,8 +42,8 @@ public final class JobState {
   final Predicate<StartedRun> starter;
 
   /**
-   * Whether a tick is waiting for a call of {@code runJobIfLeader} to end. While the tick waits,
-   * new calls are refused, because they could starve the tick.
+   * Whether a tick is waiting for a call of {@code runJobIfLeader}, or for a former leader's run,
+   * to end. While the tick waits, new calls are refused, because they could starve the tick.
    */
   volatile boolean isTickWaiting;
 
@@ -115,7 +115,11 @@ public final class JobState {
    */
   Optional<Duration> periodOf(StartedRun run) {
     boolean isCall = run.cause() == StartedRun.Cause.CALL;
-    Instant tick = ticks.next().filter(next -> isCall).orElse(run.scheduledTime());
+    return periodAfter(ticks.next().filter(next -> isCall).orElse(run.scheduledTime()));
+  }
+
+  /** Returns the fixed delay, or the time from {@code tick} to the next tick, if there is one. */
+  Optional<Duration> periodAfter(Instant tick) {
     try {
       return schedule
           .delay()
@@ -129,9 +133,9 @@ public final class JobState {
    * Returns the time after which a run is considered stuck: the job's period, or {@link
    * #STUCK_FACTOR} times the duration of the job's longest earlier run, whichever is longer.
    */
-  long stuckAfterNanos(StartedRun run, Optional<JobRecord> record) {
+  long stuckAfterNanos(Optional<Duration> period, Optional<JobRecord> record) {
     Duration earlier = longer(longestDuration, knownDuration(record).orElse(Duration.ZERO));
-    return periodOf(run)
+    return period
         .map(time -> longer(time, earlier.multipliedBy(STUCK_FACTOR)))
         .filter(limit -> limit.toDays() < 36_500)
         .map(Duration::toNanos)

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.schedule;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -49,6 +50,11 @@ public final class OpenNames {
 
   Stream<StartedRun> owners() {
     return uses.values().stream().flatMap(use -> use.owner().stream());
+  }
+
+  /** Returns the names of the scheduled jobs that are running, or about to start. */
+  public List<String> running() {
+    return owners().filter(run -> !run.hasEnded()).map(StartedRun::name).toList();
   }
 
   public boolean tryAcquire(StartedRun run) {

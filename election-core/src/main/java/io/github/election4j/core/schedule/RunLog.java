@@ -14,6 +14,12 @@ public interface RunLog {
   /** Reports that a run is stuck. Called at most once for each run. */
   void onStuck(StartedRun run, Duration taken);
 
+  /** Reports that a job waits for its old run on {@code member}, for the first such job only. */
+  void onOldRunAwaited(String name, String member);
+
+  /** Reports that a job stops waiting, although {@code member} may still be running it. */
+  void onOldRunIgnored(String name, String member);
+
   /**
    * Reports that the job's schedule function has thrown an exception. The function is called again
    * after {@code delay}.

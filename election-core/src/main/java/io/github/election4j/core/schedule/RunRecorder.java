@@ -90,11 +90,11 @@ final class RunRecorder {
         // is treated as crashed.
         boolean continuesHere =
             runningHere.apply(record.name()).filter(run -> isRunning(record, run)).isPresent();
-        reportUnfinished(
-            leader, record, continuesHere ? Outcome.INTERRUPTED : Outcome.UNKNOWN, now);
+        // Even a run that continues here is UNKNOWN, so that later leaders wait for it (OldRuns).
+        reportUnfinished(leader, record, Outcome.UNKNOWN, !continuesHere, now);
       } else if (unreported.isPresent()
           && record.lastOutcome().equals(Optional.of(Outcome.INTERRUPTED))) {
-        reportUnfinished(leader, record, Outcome.INTERRUPTED, now);
+        reportUnfinished(leader, record, Outcome.INTERRUPTED, false, now);
       }
     }
   }
@@ -112,9 +112,9 @@ final class RunRecorder {
     }
   }
 
-  private void reportUnfinished(RecordLeader leader, JobRecord record, Outcome outcome, Now now) {
+  private void reportUnfinished(
+      RecordLeader leader, JobRecord record, Outcome outcome, boolean crashed, Now now) {
     Start run = record.start().orElseThrow();
-    boolean crashed = outcome == Outcome.UNKNOWN;
     Plan plan = record.plan();
     // The crash of a run by hand is no crash of the open tick.
     boolean isOfOpenTick = plan.open().equals(Optional.of(run.scheduledTime()));

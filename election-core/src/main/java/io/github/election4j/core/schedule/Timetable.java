@@ -34,7 +34,8 @@ import java.util.function.Predicate;
  * <p>For a job with ticks, {@link TickPlanner} first finds the next tick. The job then waits in the
  * {@link DueQueue}. When the tick is due, {@link RunRecorder} <em>claims</em> the tick in the job's
  * record, and the run starts once a majority of the voters has stored that record. A job with a
- * fixed delay needs neither a plan nor a claim.
+ * fixed delay needs neither a plan nor a claim. Any due job first waits while {@link OldRuns} finds
+ * that a former leader may still be running it.
  *
  * <p>The methods evaluate schedules, which may run application code, so they must not be called on
  * a thread that is needed to renew a lease.
@@ -90,6 +91,7 @@ public final class Timetable {
   private final RecordStore store;
   private final Replication replication;
   private final OpenNames openNames;
+  private final FormerLeaders formerLeaders;
   private final Runner runner;
   private final RunRecorder recorder;
   private final UnplannedJobs unplanned;
@@ -98,10 +100,16 @@ public final class Timetable {
 
   private Optional<Tenure> tenure = Optional.empty();
 
-  public Timetable(RecordStore store, Replication replication, OpenNames openNames, Runner runner) {
+  public Timetable(
+      RecordStore store,
+      Replication replication,
+      OpenNames openNames,
+      FormerLeaders formerLeaders,
+      Runner runner) {
     this.store = store;
     this.replication = replication;
     this.openNames = openNames;
+    this.formerLeaders = formerLeaders;
     this.runner = runner;
     recorder = new RunRecorder(store, replication, runner, this::find);
     unplanned = new UnplannedJobs(store, replication, runner);
@@ -230,6 +238,7 @@ public final class Timetable {
 
     private final long term;
     private final long gainedNanos;
+    private final OldRuns oldRuns;
     private final DueQueue<JobState> queue = new DueQueue<>();
 
     /** The claimed ticks that a majority has not confirmed yet, oldest claim first. */
@@ -266,6 +275,7 @@ public final class Timetable {
     Tenure(long term, long gainedNanos, Now now) {
       this.term = term;
       this.gainedNanos = gainedNanos;
+      oldRuns = new OldRuns(formerLeaders, runner, gainedNanos);
       latestWall = now.wall();
       lacking.pauseTicksUntil(gainedNanos + REGISTRATION_NANOS);
     }
@@ -296,7 +306,8 @@ public final class Timetable {
       lacking.takeDue(now).forEach(name -> lapseIfLacking(name, now));
       watched.takeDue(now).forEach(run -> reportIfStuck(run, now));
       updateStall(replication.progress(), now);
-      long waitNanos = MAX_WAIT_NANOS;
+      long waitNanos =
+          Math.min(MAX_WAIT_NANOS, oldRuns.poll(now.nanos(), job -> enqueue(job, now)));
       if (handOver.isPresent()) {
         waitNanos = Math.min(waitNanos, handOver.get().poll(leader, stalled, now));
       }
@@ -414,6 +425,7 @@ public final class Timetable {
     @Override
     public void withdraw(JobState job) {
       queue.remove(job);
+      oldRuns.forget(job);
       job.isTickWaiting = false;
       Optional.ofNullable(claims.remove(job)).ifPresent(this::retract);
     }
@@ -425,8 +437,8 @@ public final class Timetable {
 
     /**
      * Handles a job that is due: claims its tick, starts its run, or queues the job again. Returns
-     * false if a call of {@code runJobIfLeader} is using the job's name. In that case, the job is
-     * queued again when the call ends.
+     * false if the job waits for a call of {@code runJobIfLeader} or for a former leader's run. In
+     * that case, the job is queued again when that wait ends.
      */
     private boolean tryBegin(JobState job, Optional<RecordLeader> leader, Now now) {
       long untilNanos = nanosUntilAllowed(job, now);
@@ -438,6 +450,11 @@ public final class Timetable {
       } else if (untilNanos > 0) {
         retryAfter(job, untilNanos, now);
       } else {
+        long oldRunNanos = oldRuns.nanosUntilAllowed(job, store.find(job.name), now);
+        if (oldRunNanos > 0) {
+          retryAfter(job, oldRunNanos, now);
+          return false;
+        }
         Optional<Ticks.Due> due =
             job.hasTicks() ? Optional.of(job.ticks.latestDue(now.wall())) : Optional.empty();
         Cause cause = job.hasTicks() ? Cause.TICK : Cause.DELAY;
@@ -508,7 +525,7 @@ public final class Timetable {
       long takenNanos = now.nanos() - run.started().nanos();
       long limitNanos =
           find(run.name())
-              .map(job -> job.stuckAfterNanos(run, store.find(job.name)))
+              .map(job -> job.stuckAfterNanos(job.periodOf(run), store.find(job.name)))
               .orElse(JobState.NEVER);
       if (takenNanos >= limitNanos) {
         runner.onStuck(run, Duration.ofNanos(takenNanos));

@@ -174,6 +174,25 @@ final class Outcomes {
     }
   }
 
+  void onOldRunAwaited(String name, String member) {
+    String text =
+        "Job '%s' is waiting for its previous run, which member %s may still be running. If that"
+            + " run hangs, restart member %2$s.";
+    warnOfOldRun("old run awaited on " + member, text.formatted(name, member));
+  }
+
+  void onOldRunIgnored(String name, String member) {
+    String text =
+        "Job '%s' starts although member %s may still be running it. Check that member, and"
+            + " restart it if its run hangs.";
+    warnOfOldRun("old run ignored on " + member, text.formatted(name, member));
+  }
+
+  /** The topic omits the job, so that a failover with many running jobs does not flood the log. */
+  private void warnOfOldRun(String topic, String text) {
+    host.log(Level.WARNING, host.leadership().term(), topic, text, Optional.empty());
+  }
+
   int stuckRuns() {
     return stuck.size();
   }

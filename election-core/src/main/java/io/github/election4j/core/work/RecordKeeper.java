@@ -168,7 +168,7 @@ final class RecordKeeper {
       // therefore fails only this call.
       reply =
           CompletableFuture.completedFuture(request)
-              .thenCompose(envelope -> host.exchange(call.peer(), envelope));
+              .thenCompose(envelope -> exchange(members, call.peer(), envelope));
     } catch (LinkageError permanent) {
       throw permanent; // WorkHost.guard fails the member.
     } catch (RuntimeException | Error failure) {
@@ -177,6 +177,13 @@ final class RecordKeeper {
     reply.whenComplete(
         (envelope, failure) -> worker.submit(() -> onResult(call, envelope, failure)));
     worker.expectTask();
+  }
+
+  private CompletableFuture<Envelope> exchange(Members members, String peer, Envelope request) {
+    return members
+        .find(peer)
+        .map(member -> host.exchange(member, request))
+        .orElseGet(() -> CompletableFuture.failedFuture(new IOException(peer + " is no member")));
   }
 
   private void onResult(RecordCall call, Envelope reply, Throwable failure) {

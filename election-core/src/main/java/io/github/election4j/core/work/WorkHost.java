@@ -6,6 +6,7 @@ package io.github.election4j.core.work;
 
 import io.github.election4j.ElectionEvent.TaskOverrun;
 import io.github.election4j.Leadership;
+import io.github.election4j.Member;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.core.records.Members;
@@ -151,7 +152,7 @@ public interface WorkHost {
   }
 
   /** Like {@code Transport.exchange}, with a timeout that the host chooses. */
-  CompletableFuture<Envelope> exchange(String peer, Envelope request);
+  CompletableFuture<Envelope> exchange(Member peer, Envelope request);
 
   // ---- reports, in the executor
 

@@ -50,7 +50,7 @@ class JobStateTest {
   void failingFunction() {
     JobState job = jobBy(after -> after.withMonth(13));
 
-    assertEquals(0, job.stuckAfterNanos(runOf(job), Optional.empty()));
+    assertEquals(0, job.stuckAfterNanos(job.periodOf(runOf(job)), Optional.empty()));
   }
 
   @ParameterizedTest
@@ -59,7 +59,7 @@ class JobStateTest {
   void longPeriod(long days) {
     JobState job = jobBy(after -> after.plusDays(days));
 
-    assertEquals(JobState.NEVER, job.stuckAfterNanos(runOf(job), Optional.empty()));
+    assertEquals(JobState.NEVER, job.stuckAfterNanos(job.periodOf(runOf(job)), Optional.empty()));
   }
 
   @Test

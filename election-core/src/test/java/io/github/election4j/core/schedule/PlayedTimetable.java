@@ -16,20 +16,24 @@ import io.github.election4j.core.records.RecordCodec;
 import io.github.election4j.core.records.RecordStore;
 import io.github.election4j.core.records.Replication;
 import io.github.election4j.core.records.TestRecords;
+import io.github.election4j.core.schedule.FormerLeaders.Reply;
 import io.github.election4j.wire.Configuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 
 /** The timetable of the member "a", in virtual time. Times are in milliseconds. */
 abstract class PlayedTimetable {
@@ -56,6 +60,17 @@ abstract class PlayedTimetable {
   final List<String> warnings = new ArrayList<>();
   final List<String> notices = new ArrayList<>();
   final List<JobEvent.Kind> kinds = new ArrayList<>();
+
+  /** The terms whose leaders can be asked about their runs. */
+  final Set<Long> followedTerms = new HashSet<>();
+
+  /** The times of the questions to former leaders. */
+  final List<Long> questions = new ArrayList<>();
+
+  /** How a former leader replies. Silence takes the timeout of a second, and a reply no time. */
+  Supplier<Reply> formerLeader = Reply.Silent::new;
+
+  private final Map<Runnable, Long> replies = new LinkedHashMap<>();
   Timetable timetable = newTimetable();
   long term;
   long version = 1;
@@ -70,7 +85,7 @@ abstract class PlayedTimetable {
 
   Timetable newTimetable() {
     names = new OpenNames();
-    return new Timetable(store, replication, names, new Runner());
+    return new Timetable(store, replication, names, new Followed(), new Runner());
   }
 
   private boolean tryStart(StartedRun run) {
@@ -83,6 +98,30 @@ abstract class PlayedTimetable {
     return true;
   }
 
+  private final class Followed implements FormerLeaders {
+    @Override
+    public boolean canAsk(long ledTerm) {
+      return followedTerms.contains(ledTerm);
+    }
+
+    @Override
+    public void ask(long ledTerm, Consumer<Reply> receiver) {
+      questions.add(time);
+      Reply reply = formerLeader.get();
+      replies.put(() -> receiver.accept(reply), time + (reply instanceof Reply.Silent ? 1_000 : 0));
+    }
+  }
+
+  private void deliverReplies() {
+    for (Runnable reply : List.copyOf(replies.keySet())) {
+      if (replies.get(reply) <= time) {
+        replies.remove(reply);
+        reply.run();
+        pollAt = time;
+      }
+    }
+  }
+
   private final class Runner implements Timetable.Runner {
     @Override
     public void release() {
@@ -93,6 +132,16 @@ abstract class PlayedTimetable {
     @Override
     public void onStuck(StartedRun run, Duration taken) {
       warn(run.name(), "is stuck after " + taken.toSeconds());
+    }
+
+    @Override
+    public void onOldRunAwaited(String name, String member) {
+      warn(name, "waits for " + member);
+    }
+
+    @Override
+    public void onOldRunIgnored(String name, String member) {
+      warn(name, "ignores " + member);
     }
 
     @Override
@@ -230,9 +279,11 @@ abstract class PlayedTimetable {
   void passTo(long end) {
     for (; time < end; time++) {
       endRuns(JobStatus.Outcome.SUCCEEDED, at -> at == time);
+      deliverReplies();
       while (pollAt <= time) {
         pollAt = time + Math.ceilDiv(timetable.poll(now()), MILLI);
         exchange.run();
+        deliverReplies();
       }
     }
   }

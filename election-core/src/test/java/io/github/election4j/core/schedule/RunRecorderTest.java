@@ -100,11 +100,11 @@ class RunRecorderTest extends PlayedTimetable {
   }
 
   @ParameterizedTest
-  @CsvSource({"true", "false"})
+  @CsvSource({"true, INTERRUPTED", "false, UNKNOWN"})
   @DisplayName(
-      "A run that has lost its leadership is reported once as interrupted, even if it still"
-          + " continues here")
-  void interrupted(boolean hasEnded) {
+      "A run that has lost its leadership is reported once, and is no crash. While it continues"
+          + " here, its outcome is unknown")
+  void interrupted(boolean hasEnded, JobStatus.Outcome outcome) {
     add("job", every(1_000), 5_000);
     lead();
     passTo(1_100);
@@ -116,7 +116,8 @@ class RunRecorderTest extends PlayedTimetable {
     passTo(1_300);
 
     assertEquals(List.of(JobEvent.Kind.UNFINISHED), kinds);
-    assertEquals(Optional.of(JobStatus.Outcome.INTERRUPTED), recordOf("job").lastOutcome());
+    assertEquals(Optional.of(outcome), recordOf("job").lastOutcome());
+    assertEquals(0, recordOf("job").plan().crashes());
   }
 
   @Test

@@ -185,7 +185,8 @@ public final class InMemoryNetwork implements AutoCloseable {
    * Sets whether members learn immediately, as over TCP, that a peer's process has ended. Members
    * then notice that the peer closed its transport, that nothing listens at its address, or that a
    * new incarnation replies. A cut link blocks these reports like any message. Reports are off by
-   * default, so a stopped peer simply does not reply.
+   * default, so a stopped peer simply does not reply. Only messages about scheduled jobs are always
+   * refused, so that no job waits for its old run on a stopped peer.
    *
    * @param reports true to report evidence from now on
    */
@@ -235,6 +236,12 @@ public final class InMemoryNetwork implements AutoCloseable {
   /** Returns whether evidence is to be reported, and can be: a cut keeps it away. */
   boolean reportsEvidence(Direction direction) {
     return locked(() -> reportsEvidence && isOpen(direction));
+  }
+
+  /** Returns whether nothing listens at the end of the link, and no cut hides that. */
+  boolean isVacant(Direction there) {
+    return locked(
+        () -> !transports.containsKey(there.to()) && isOpen(there) && isOpen(there.reversed()));
   }
 
   Optional<InMemoryTransport> transportAt(String address) {
