@@ -38,6 +38,9 @@ public interface Leadership {
    * result may be out of date a moment later, so act on it immediately, and use the term as a
    * fencing token.
    *
+   * <p>A hand-over interrupts a task even in the middle of a call, and the next leader may then
+   * repeat that call. So wrap each side effect and its record in {@link Election#runJobIfLeader}.
+   *
    * @return true while the lease is valid and no hand-over has begun. Once this method has returned
    *     false, it never returns true again, and the leadership ends
    */

@@ -15,6 +15,10 @@ import java.time.Duration;
  * {@link #first()}, and doubles with each failure up to {@link #max()}. After a run that has lasted
  * for {@code max()}, the delay is reset to {@code first()}.
  *
+ * <p>Under both policies the task later runs from its beginning, so it repeats all earlier steps. A
+ * run that fails must release what it has acquired: see {@link
+ * Election#whileLeader(LeadershipTask)}.
+ *
  * @since 0.1
  */
 public final class OnFailure {

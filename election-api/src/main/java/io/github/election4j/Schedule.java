@@ -148,7 +148,9 @@ public final class Schedule {
   /**
    * Returns a schedule with a delay from the end of each run to the start of the next, which suits
    * polling. Each new leader runs the job without waiting for that delay, so frequent deployments
-   * cannot starve the job. An {@linkplain #withInitialDelay initial delay} still applies.
+   * cannot starve the job. An {@linkplain #withInitialDelay initial delay} still applies, and so
+   * does the {@linkplain ScheduledRun#isValid() wait for a former leader's run}, for which {@code
+   * delay} counts as the job's period.
    *
    * @param delay 0 to 100 years
    * @return the schedule
@@ -200,8 +202,9 @@ public final class Schedule {
    * interrupted, as in a hand-over, does not count toward this limit, and is repeated until {@code
    * time} has passed or the next tick is due.
    *
-   * <p><b>A run that ignores its interrupt can overlap the repetition:</b> see {@link
-   * ScheduledRun#isValid()}.
+   * <p>The repetition waits for a former leader's run that ignores its interrupt, but for at most
+   * half of the remaining {@code time}. <b>That wait has further limits, so the two runs can
+   * overlap:</b> see {@link ScheduledRun#isValid()}.
    *
    * <p>This option cannot be used with a fixed delay, because such a job already runs at the start
    * of each leadership.

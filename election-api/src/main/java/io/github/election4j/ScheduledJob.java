@@ -20,6 +20,10 @@ public interface ScheduledJob {
    * <p>Begin and commit a transaction inside this method, because a hand-over does not wait for
    * work on other threads.
    *
+   * <p>Do not let a worker thread call {@link System#exit} while the run waits for that thread. The
+   * run then counts as interrupted and not as a crash, so {@link Schedule#atLeastOnceWithin}
+   * repeats it on each later leader. Throw an exception instead.
+   *
    * @param run the term and the scheduled time of this run; never null
    * @throws Exception if the run fails. The exception is logged at ERROR and counted in {@link
    *     Election#tasks()}, and the schedule continues. An exception is not a failure if the run
