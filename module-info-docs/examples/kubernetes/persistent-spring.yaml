@@ -52,7 +52,7 @@ spec:
         config.linkerd.io/skip-inbound-ports: "7400"
         config.linkerd.io/skip-outbound-ports: "7400"
     spec:
-      # Covers the draining of requests and the close (1.5 times task-grace, by default 22.5 s).
+      # Covers the draining of requests and the close (1.5 times task-grace, by default 40.5 s).
       # Never set 0: Kubernetes would then start a replacement with the same id while the old pod may still run.
       # A leader hands over on SIGTERM, so do not add a preStop hook with `election resign`, which would go to the
       # leader in another pod.

@@ -48,7 +48,7 @@ spec:
         config.linkerd.io/skip-outbound-ports: "7400"
     spec:
       serviceAccountName: report
-      # Covers the close (1.5 times task-grace, by default 22.5 s) and one failover (by default 7 s). Add the time of any
+      # Covers the close (1.5 times task-grace, by default 40.5 s) and one failover (by default 7 s). Add the time of any
       # preStop hook and of your longest request. Never set 0, which makes every deletion a forced deletion.
       terminationGracePeriodSeconds: 60
       securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
