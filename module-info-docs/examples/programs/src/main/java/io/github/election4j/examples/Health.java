@@ -27,7 +27,8 @@ final class Health implements AutoCloseable {
     // For a readiness probe. A replica that cannot join passes too, because a rolling update must
     // go on to remove the old pods that may be in its way.
     answer("/ready", () -> election.health().ready() || isStalled(election));
-    // For requests that only the leader may handle.
+    // For requests that only the leader may handle. If the member has no task or job, close it
+    // after the server has drained, or the leader's exit causes a failover.
     answer("/leader", election::isLeader);
     server.start();
   }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 final class Shards implements AutoCloseable {
 
-  /** Works on one shard until it is interrupted. */
+  /** Does one step of a shard's work. A hand-over waits for the step, by default for 0.9 s. */
   @FunctionalInterface
   interface Worker {
     void work(String shard, Leadership leadership) throws Exception;
@@ -117,8 +117,14 @@ final class Shards implements AutoCloseable {
       String shard = election.status().group();
       elections.put(shard, election);
       election.syncMembers(machines, Duration.ofSeconds(1));
-      election.whileLeader(leadership -> worker.work(shard, leadership));
+      election.whileLeader(leadership -> work(election, shard));
       Thread.startVirtualThread(() -> watch(election));
+    }
+  }
+
+  private void work(Election election, String shard) throws Exception {
+    while (election.runJobIfLeader("shard", job -> worker.work(shard, job))) {
+      Thread.sleep(Duration.ofSeconds(1));
     }
   }
 

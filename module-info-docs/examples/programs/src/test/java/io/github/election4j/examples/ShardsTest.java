@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,6 +35,8 @@ class ShardsTest {
 
   private final AtomicReference<List<Member>> machines = new AtomicReference<>(List.of());
   private final Map<String, Shards> running = new HashMap<>();
+
+  /** By shard, the machine that has done the latest step. */
   private final Map<String, String> workers = new ConcurrentHashMap<>();
 
   @TempDir private Path folder;
@@ -64,6 +65,7 @@ class ShardsTest {
     awaitWorkers(FIRST.size() + 1, "a", "b", "d");
 
     running.values().forEach(shards -> shards.retire(FIRST));
+    workers.clear();
     Await.until(
         "only the new shard has a worker",
         () -> workers.keySet().equals(Set.of("new")),
@@ -85,14 +87,7 @@ class ShardsTest {
             machine,
             machines::get,
             folder.resolve(machine.id()),
-            (shard, leadership) -> {
-              workers.put(shard, machine.id());
-              try {
-                new CountDownLatch(1).await();
-              } finally {
-                workers.remove(shard, machine.id());
-              }
-            });
+            (shard, leadership) -> workers.put(shard, machine.id()));
     running.put(machine.id(), shards);
     return shards;
   }
