@@ -8,36 +8,46 @@ import io.github.election4j.Election;
 
 /**
  * The program around the snippets of the pages: what they may use without saying where it comes
- * from. {@link SnippetsTest} compiles each as a part of it.
+ * from. {@link Snippets} compiles each as a subclass in another package.
  */
-abstract class Surroundings {
+public abstract class Surroundings {
 
   /** A system that refuses an older term than it has seen. */
-  interface Store {
-    void write(String batch, long term);
+  public interface Store {
+    void write(String batch, long term) throws InterruptedException;
+
+    /** The order of the arguments in {@code plain-java.md}. */
+    default void write(long term, String text) throws InterruptedException {
+      write(text, term);
+    }
   }
 
   /** Something that runs from its start until its stop. */
-  interface Service {
+  public interface Service {
     void start();
 
     void stop();
   }
 
   /** A pool of connections that jobs use. */
-  interface Pool {
+  public interface Pool {
     void close();
   }
 
-  Pool pool;
-  Store store;
-  Service consumer;
-  Election election;
-  String id;
+  protected Pool pool;
+  protected Store store;
+  protected Service consumer;
+  protected Election election;
+  protected String id;
 
-  String podName;
+  protected String podName;
 
-  abstract void cleanUp(long term);
+  /** A snippet that consists of statements becomes the body of this method. */
+  protected void snippet() throws Exception {}
 
-  abstract String nextBatch() throws InterruptedException;
+  protected void cleanUp(long term) {}
+
+  protected String nextBatch() {
+    return "batch";
+  }
 }
