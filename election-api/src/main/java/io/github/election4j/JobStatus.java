@@ -142,8 +142,9 @@ public interface JobStatus {
     INTERRUPTED,
     /**
      * The leader did not report the end of the run, usually because the leader crashed or was
-     * partitioned from the other members. This outcome also applies if too few voters remember
-     * whether a tick has run, even if the latest known run succeeded.
+     * partitioned from the other members. This outcome also applies to a run that is still in
+     * progress when its member leads again, and if too few voters remember whether a tick has run,
+     * even if the latest known run succeeded.
      */
     UNKNOWN
   }

@@ -37,6 +37,12 @@ final class OldRuns {
   private static final long MIN_PAUSE_NANOS = Duration.ofMillis(10).toNanos();
   private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
+  /**
+   * An open question counts as unanswered after each such time, even if the settings give it a
+   * longer timeout. A late answer still counts.
+   */
+  private static final long SILENCE_CHECK_NANOS = Duration.ofSeconds(1).toNanos();
+
   private final FormerLeaders leaders;
   private final RunLog log;
   private final long gainedNanos;
@@ -124,12 +130,13 @@ final class OldRuns {
 
   /**
    * Processes the replies, passes each job that need not wait any longer to {@code onAllowed}, and
-   * sends the questions that are due. Returns the nanoseconds until the next question.
+   * sends the questions that are due. Returns the nanoseconds until this method must be called
+   * again.
    */
   long poll(long nowNanos, Consumer<JobState> onAllowed) {
     long waitNanos = JobState.NEVER;
     for (FormerLeader leader : asked.values()) {
-      leader.processReply(nowNanos, onAllowed);
+      leader.update(nowNanos, onAllowed);
       waitNanos = Math.min(waitNanos, leader.askIfDue(nowNanos));
     }
     return waitNanos;
@@ -151,12 +158,13 @@ final class OldRuns {
 
     private Optional<Reply> reply = Optional.empty();
     private long nextQuestionNanos = gainedNanos;
+    private long silenceCheckNanos;
 
     /** When this member last answered, or the start of this leadership. */
     private long answeredNanos = gainedNanos;
 
     /**
-     * How long this member had been silent when the latest question failed. The time between
+     * How long this member had been silent when a question was last unanswered. The time between
      * questions does not count until then, because a member that is not asked cannot answer.
      */
     private long silenceNanos;
@@ -169,8 +177,11 @@ final class OldRuns {
     }
 
     long askIfDue(long nowNanos) {
-      if (waiting.isEmpty() || isAsking) {
+      if (waiting.isEmpty()) {
         return JobState.NEVER;
+      }
+      if (isAsking) {
+        return silenceCheckNanos - nowNanos;
       }
       if (nextQuestionNanos - nowNanos > 0) {
         return nextQuestionNanos - nowNanos;
@@ -179,22 +190,31 @@ final class OldRuns {
       nextQuestionNanos =
           nowNanos + Math.clamp(ageNanos / PAUSE_DIVISOR, MIN_PAUSE_NANOS, MAX_PAUSE_NANOS);
       isAsking = true;
+      silenceCheckNanos = nowNanos + SILENCE_CHECK_NANOS;
       leaders.ask(term, received -> reply = Optional.of(received));
-      return JobState.NEVER;
+      return SILENCE_CHECK_NANOS;
     }
 
-    void processReply(long nowNanos, Consumer<JobState> onAllowed) {
-      if (reply.isEmpty()) {
+    void update(long nowNanos, Consumer<JobState> onAllowed) {
+      if (reply.isPresent()) {
+        onReply(reply.get(), nowNanos);
+        reply = Optional.empty();
+        isAsking = false;
+      } else if (isAsking && nowNanos - silenceCheckNanos >= 0) {
+        onReply(new Reply.Silent(), nowNanos);
+        silenceCheckNanos = nowNanos + SILENCE_CHECK_NANOS;
+      } else {
         return;
       }
-      switch (reply.get()) {
+      new LinkedHashMap<>(waiting).forEach((job, maxNanos) -> review(job, maxNanos, onAllowed));
+    }
+
+    private void onReply(Reply received, long nowNanos) {
+      switch (received) {
         case Reply.Answered answered -> onAnswer(answered.jobs(), nowNanos);
         case Reply.Refused ignored -> onAnswer(RunningJobs.NONE, nowNanos);
         case Reply.Silent ignored -> silenceNanos = nowNanos - answeredNanos;
       }
-      reply = Optional.empty();
-      isAsking = false;
-      new LinkedHashMap<>(waiting).forEach((job, maxNanos) -> review(job, maxNanos, onAllowed));
     }
 
     private void onAnswer(RunningJobs jobs, long nowNanos) {

@@ -139,6 +139,27 @@ class OldRunsTest extends PlayedTimetable {
     assertEquals(List.of("job waits for a", "job ignores a"), oldRunWarnings());
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 1000", "3600000, 16000"})
+  @DisplayName("A longer timeout of the question does not prolong the wait")
+  void longTimeout(long delay, long wait) {
+    questionTimeout = 7_000;
+    failOverDuringRun(delayed(delay), GAIN);
+
+    assertStartsAt(GAIN + wait);
+  }
+
+  @Test
+  @DisplayName("An answer that takes longer than a second still counts")
+  void slowAnswers() {
+    roundTrip = 3_000;
+    formerLeader = () -> running("job");
+    failOverDuringRun(HOURLY, GAIN);
+    passTo(60_000);
+
+    assertEquals(List.of(), starts("job"));
+  }
+
   @Test
   @DisplayName("An answer restarts the count of silence")
   void answerRestartsSilence() {

@@ -67,8 +67,9 @@ abstract class PlayedTimetable {
   /** The times of the questions to former leaders. */
   final List<Long> questions = new ArrayList<>();
 
-  /** How a former leader replies. Silence takes the timeout of a second, and a reply no time. */
   Supplier<Reply> formerLeader = Reply.Silent::new;
+  long questionTimeout = 1_000;
+  long roundTrip;
 
   private final Map<Runnable, Long> replies = new LinkedHashMap<>();
   Timetable timetable = newTimetable();
@@ -108,7 +109,9 @@ abstract class PlayedTimetable {
     public void ask(long ledTerm, Consumer<Reply> receiver) {
       questions.add(time);
       Reply reply = formerLeader.get();
-      replies.put(() -> receiver.accept(reply), time + (reply instanceof Reply.Silent ? 1_000 : 0));
+      replies.put(
+          () -> receiver.accept(reply),
+          time + (reply instanceof Reply.Silent ? questionTimeout : roundTrip));
     }
   }
 
