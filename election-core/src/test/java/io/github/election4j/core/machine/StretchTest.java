@@ -302,7 +302,7 @@ class StretchTest {
     pauseWhileBeatsRenew(a, CEILING, CEILING);
 
     assertTrue(a.durable().orElseThrow().longestPromiseNanos() >= CEILING * MILLISECOND);
-    assertEquals(CEILING, reported(a), 1);
+    assertEquals((double) CEILING, (double) reported(a), 1);
   }
 
   @Test
@@ -315,7 +315,7 @@ class StretchTest {
 
     pauseWhileBeatsRenew(a, 100, 150);
 
-    assertEquals(100, reported(a.standStill(50)), 1);
+    assertEquals(100, (double) reported(a.standStill(50)), 1);
   }
 
   @Test
