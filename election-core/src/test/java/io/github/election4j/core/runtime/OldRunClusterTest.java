@@ -1,0 +1,88 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Election;
+import io.github.election4j.Schedule;
+import io.github.election4j.core.log.LoggedLines;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.inmemory.InMemoryCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Design, section 10 rule 11. */
+@DisplayName("A job whose old run is on a member of an InMemoryCluster")
+@Tag("thorough")
+class OldRunClusterTest {
+
+  @AutoClose private InMemoryCluster cluster;
+  private String old;
+  private Election next;
+  private LoggedLines log;
+  private volatile boolean hasStarted;
+
+  /** The ids begin with {@code prefix}, because {@link LoggedLines} needs ids of its own. */
+  private void startDuringRun(String prefix, Duration delay) {
+    old = prefix + "-old";
+    cluster =
+        InMemoryCluster.builder()
+            .member(old)
+            .member(prefix + "-next")
+            .member(prefix + "-voter")
+            .each(
+                (id, member) -> Clusters.configure(member, Clusters.CALM).eligible(id.equals(old)))
+            .start();
+    next = cluster.member(prefix + "-next");
+    log = new LoggedLines(((DefaultElection) next).parts().log());
+    Schedule schedule = Schedule.fixedDelay(delay);
+    next.schedule("report", schedule, run -> hasStarted = true);
+    Clusters.agreed(cluster);
+    cluster.member(old).schedule("report", schedule, run -> new CountDownLatch(1).await());
+    Await.until(
+        "the run is recorded",
+        () -> next.jobs().stream().anyMatch(job -> job.running().isPresent()));
+  }
+
+  private void failOver() {
+    next.eligible(true);
+    Await.until("the job starts", () -> hasStarted, () -> log);
+  }
+
+  @Test
+  @DisplayName("After crash(), the job starts without waiting for the limit of silence")
+  void crash() {
+    startDuringRun("crashed", Duration.ofDays(1));
+
+    cluster.crash(old);
+    failOver();
+
+    assertEquals(List.of(), log.with("starts although"));
+  }
+
+  @Test
+  @DisplayName(
+      "After isolate(), the job waits, and both warnings name the job and the member to restart")
+  void isolate() {
+    startDuringRun("isolated", Duration.ofSeconds(5));
+
+    cluster.network().isolate(old);
+    failOver();
+
+    assertWarning("Job 'report' is waiting .* restart member isolated-old.*");
+    assertWarning("Job 'report' starts although member isolated-old .* restart it.*");
+  }
+
+  private void assertWarning(String pattern) {
+    assertTrue(log.with("Job").stream().anyMatch(line -> line.matches(pattern)), log::toString);
+  }
+}
