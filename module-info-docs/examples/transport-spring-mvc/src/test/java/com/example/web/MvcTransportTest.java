@@ -62,14 +62,15 @@ class MvcTransportTest {
   @Test
   @DisplayName(
       "The replicas have a leader after a first start, a crash, a rolling restart and a scale-down"
-          + " to one, and a run finishes although all replicas stop")
+          + " to one, no job waits for the crashed replica, and a run finishes although all"
+          + " replicas stop")
   void lifeOfDeployment() throws Exception {
+    Files.createFile(folder.resolve("hang"));
     startMissing();
     assertEquals(403, statusOfPost(ports.getFirst(), MvcTransport.ROUTE));
     assertEquals(401, statusOfPost(ports.getFirst(), "/elections/2026"));
 
-    running.remove(awaitLeader()).destroyForcibly().waitFor();
-    awaitLeader();
+    killLeaderDuringReport();
     startMissing();
 
     for (int port : ports) {
@@ -88,6 +89,7 @@ class MvcTransportTest {
     stop(ports);
     assertTrue(log().contains("> ended, valid true"), this::log);
     assertFalse(log().contains("no request has arrived"), this::log);
+    assertFalse(log().contains("'report' starts although"), this::log);
   }
 
   @Test
@@ -141,6 +143,20 @@ class MvcTransportTest {
         socket.close();
       }
     }
+  }
+
+  private void killLeaderDuringReport() throws InterruptedException {
+    for (int port : ports) {
+      Await.until(
+          "the replica has the record of the run",
+          () -> {
+            stateOf(port);
+            return log().contains("> " + running.get(port).pid() + " knows of the report");
+          },
+          this::log);
+    }
+    running.remove(awaitLeader()).destroyForcibly().waitFor();
+    Await.until("the next leader runs the job", () -> log().contains("> reported"), this::log);
   }
 
   private String classPath() {

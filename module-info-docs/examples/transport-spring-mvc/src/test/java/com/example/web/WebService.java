@@ -6,6 +6,7 @@ package com.example.web;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionStatus;
+import io.github.election4j.JobStatus;
 import io.github.election4j.Member;
 import io.github.election4j.ScheduledRun;
 import io.github.election4j.spring.LeaderScheduled;
@@ -23,7 +24,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * A service with the transport and two jobs. If the file {@code hold} exists in the working
+ * A service with the transport and three jobs. If the file {@code hold} exists in the working
  * directory, a run lasts until long after the hand-over has begun.
  */
 @SpringBootApplication
@@ -40,6 +41,9 @@ public class WebService {
     // Each byte of the input asks for the state. The input ends if the test's JVM is killed.
     while (System.in.read() >= 0) {
       ElectionStatus status = election.status();
+      if (election.jobs().stream().anyMatch(WebService::isReportRunning)) {
+        System.out.println("> " + ProcessHandle.current().pid() + " knows of the report");
+      }
       long voters = status.members().stream().filter(Member::voter).count();
       System.err.println(
           election.health().ready()
@@ -47,6 +51,19 @@ public class WebService {
               : "waits");
     }
     Runtime.getRuntime().halt(1);
+  }
+
+  private static boolean isReportRunning(JobStatus job) {
+    return job.name().equals("report") && job.running().isPresent();
+  }
+
+  /** Each leader runs this job once. The run that finds the file {@code hang} never ends. */
+  @LeaderScheduled(name = "report", fixedDelay = 86_400_000)
+  void report() throws IOException, InterruptedException {
+    if (Files.deleteIfExists(Path.of("hang"))) {
+      new CountDownLatch(1).await();
+    }
+    System.out.println("> reported");
   }
 
   @LeaderScheduled(fixedDelay = 100)
