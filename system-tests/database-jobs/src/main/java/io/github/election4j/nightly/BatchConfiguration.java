@@ -57,6 +57,8 @@ class BatchConfiguration {
       @Value("#{jobParameters['term']}") long term) {
     return chunk -> {
       fence.acquire(BatchReport.NAME, term);
+      // The session of a paused leader must last until the next leader has recovered the execution.
+      jdbc.execute("SET LOCAL idle_in_transaction_session_timeout = '45s'");
       chunk.forEach(part -> jdbc.update(INSERT, BatchReport.NAME, day, part));
     };
   }

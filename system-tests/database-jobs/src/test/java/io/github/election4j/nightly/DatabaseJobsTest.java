@@ -95,9 +95,9 @@ class DatabaseJobsTest {
     resumeAndAssertRows(old, next);
   }
 
-  /** The pauses end before and after Batch's recovery, but both before the fence's timeout. */
+  /** The pauses end before and after Batch's recovery, but both before its session's timeout. */
   @ParameterizedTest
-  @ValueSource(ints = {15, 26})
+  @ValueSource(ints = {33, 41})
   @DisplayName("The rows are right if the leader pauses between two statements of a transaction")
   void idlePause(int seconds) throws IOException {
     Replica old = startAndBlockLeader();
