@@ -120,15 +120,23 @@ class DatabaseJobsTest {
   }
 
   @Test
-  @DisplayName("The rows are right if the runs exceed the grace period after SIGTERM")
+  @DisplayName(
+      "Even without guards, the rows are right if the runs exceed the grace period after SIGTERM")
   void exceededGrace() throws IOException {
-    // The close timeout keeps the old process alive until the runs overlap, even on a slow machine.
+    // The close timeout keeps the old process alive until its runs end, even on a slow machine.
     Replica old = startAndBlockLeader("-Delection.task-grace=2s", "-Delection.close-timeout=50s");
     old.signal("TERM");
-    Replica next = awaitSuccessor(old);
+    Await.until(
+        "the next leader waits for the old runs",
+        () -> othersThan(old).stream().anyMatch(Replica::hasWaitedForOldRun),
+        () -> logs);
     database.unblock(old.number());
     Programs.exitStatus(old.process());
-    assertRows(next, CONTROLS);
+    Replica next = awaitSuccessor(old);
+    assertRows(next, List.of());
+    for (String job : List.of(UnguardedReports.STEPS, UnguardedReports.ATOMIC)) {
+      assertEquals(ALL_PARTS, readAndPrintParts(job), job);
+    }
   }
 
   @Test
@@ -190,7 +198,10 @@ class DatabaseJobsTest {
     return leader;
   }
 
-  /** Returns the next leader, when it has repeated the controls, which wait for no fence. */
+  /**
+   * Returns the next leader, when it has repeated the controls, which wait for no fence. It first
+   * waits 15 s for an old leader that is silent.
+   */
   private Replica awaitSuccessor(Replica old) {
     Replica next = awaitLeader(othersThan(old));
     CONTROLS.forEach(next::awaitEnd);

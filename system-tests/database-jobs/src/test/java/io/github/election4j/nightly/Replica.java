@@ -13,21 +13,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** One JVM that runs {@link DatabaseService} with the properties of the manual. */
+/** One JVM that runs a service, usually {@link DatabaseService} with the manual's properties. */
 record Replica(int number, Process process, Path logFile) {
   private static final Path GUIDE = Path.of("../../module-info-docs/guide");
 
   /** Starts a replica. The system properties in {@code options} override those of the manual. */
   static Replica start(int number, String url, List<String> options, Path logs) throws IOException {
+    List<String> properties = new ArrayList<>(firstProperties("nightly-job.md"));
+    properties.addAll(firstProperties("database-jobs.md"));
+    properties.addAll(options);
+    return start(DatabaseService.class, number, url, properties, logs);
+  }
+
+  /** Starts a replica of any service, without the properties of the manual. */
+  static Replica start(Class<?> service, int number, String url, List<String> options, Path logs)
+      throws IOException {
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     words.add("-XX:VMOptionsFile=../../.mvn/quick.options");
-    words.addAll(firstProperties("nightly-job.md"));
-    words.addAll(firstProperties("database-jobs.md"));
     words.addAll(options);
     words.add("-Dspring.datasource.url=" + url + "&ApplicationName=" + number);
-    words.addAll(
-        List.of("-cp", System.getProperty("java.class.path"), DatabaseService.class.getName()));
+    words.addAll(List.of("-cp", System.getProperty("java.class.path"), service.getName()));
     Path logFile = Files.writeString(logs.resolve(number + ".log"), "");
     return new Replica(number, Programs.start(new ProcessBuilder(words), logFile), logFile);
   }
@@ -64,6 +70,10 @@ record Replica(int number, Process process, Path logFile) {
         .findFirst()
         .orElseThrow()
         .group(1);
+  }
+
+  boolean hasWaitedForOldRun() {
+    return log().contains("is waiting for its previous run");
   }
 
   String log() {
