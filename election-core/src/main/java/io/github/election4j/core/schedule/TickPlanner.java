@@ -208,15 +208,14 @@ final class TickPlanner {
    * schedule, has done that tick's work. Otherwise returns {@code covered}. Members in different
    * time zones would otherwise run a nightly job again after a failover.
    *
-   * <p>The tick is kept if the following tick is no later than the recorded next tick, because the
-   * job has then become more frequent. It is also kept if the recorded run needs a repetition,
+   * <p>The tick is kept if the job has become more frequent: the following tick is no later than
+   * the recorded next tick, or another tick lies between the recorded run and this tick. It is also
+   * kept after an unfinished run of a job with {@code atLeastOnceWithin}, however old that run is,
    * because {@link #repeatIfDue} does not repeat a tick of another schedule.
    */
   private Instant skipIfAlreadyRun(JobState job, JobRecord record, Instant covered, Now now) {
     Plan plan = record.plan();
-    Optional<Duration> window = job.schedule.repeatWindow().filter(any -> plan.open().isPresent());
-    boolean needsRepetition =
-        window.isPresent() && whyNotRepeated(plan, window.get(), now).isEmpty();
+    boolean needsRepetition = job.schedule.repeatWindow().isPresent() && plan.open().isPresent();
     if (record.start().isEmpty() || plan.next().isEmpty() || needsRepetition) {
       return covered;
     }
@@ -225,7 +224,8 @@ final class TickPlanner {
     Instant tick = job.ticks.after(covered).orElse(Instant.MAX);
     if (tick.isAfter(now.wall())
         || Duration.between(run, tick).abs().compareTo(Duration.between(tick, next)) >= 0
-        || job.ticks.after(tick).filter(next::isBefore).isEmpty()) {
+        || job.ticks.after(tick).filter(next::isBefore).isEmpty()
+        || job.ticks.after(run).filter(tick::isAfter).isPresent()) {
       return covered;
     }
     report(

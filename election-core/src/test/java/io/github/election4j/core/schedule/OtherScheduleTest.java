@@ -127,6 +127,39 @@ class OtherScheduleTest extends PlayedTimetable {
   }
 
   @Test
+  @DisplayName("It runs a past tick that is not its schedule's first tick after the recorded run")
+  void secondTickAfterRun() {
+    add("job", at(DAY, 1_000), 5);
+    lead();
+    passTo(3_000);
+    takeOver(at(DAY, 2_000, 11_000), 12_000);
+
+    assertEquals(List.of(1_000L, 11_000L), ticks("job"));
+    assertFalse(kinds.contains(JobEvent.Kind.SKIPPED_BY_OTHER_SCHEDULE));
+  }
+
+  @Test
+  @DisplayName("It runs the past tick if the crashed run is older than its atLeastOnceWithin")
+  void crashedRunOutsideWindow() {
+    Duration window = Duration.ofSeconds(2);
+    failOver(
+        at(DAY, 1_000).atLeastOnceWithin(window),
+        10_000,
+        1_500,
+        at(DAY, 4_000).atLeastOnceWithin(window));
+
+    assertEquals(List.of(1_000L, 4_000L), ticks("job"));
+  }
+
+  @Test
+  @DisplayName("It skips the past tick if a run without atLeastOnceWithin has crashed")
+  void crashedPlainRun() {
+    failOver(at(DAY, 1_000), 10_000, 1_500, at(DAY, 4_000));
+
+    assertEquals(List.of(1_000L), ticks("job"));
+  }
+
+  @Test
   @DisplayName("It runs the past tick of a job that has never run")
   void neverRun() {
     failOver(at(DAY, 20_000), 5, 500, at(DAY, 4_000));
