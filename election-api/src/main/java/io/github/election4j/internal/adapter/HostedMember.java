@@ -37,7 +37,7 @@ public interface HostedMember {
 
   /**
    * Returns how much of the failover wait is left for the current leadership. The result is zero
-   * after a completed hand-over, and for the first leader of a cluster.
+   * after a completed hand-over, and for the first leader of persistent members.
    */
   Duration failoverWaitLeft();
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -107,22 +108,36 @@ class ProgramOverlapProcessTest {
   }
 
   @Test
-  @DisplayName("The first leader of replicas does not wait, and its successor after a crash does")
+  @DisplayName("The first leader of replicas waits, and so does its successor after a crash")
   void replicas() throws Exception {
-    List<String> all =
-        List.of(FreePorts.nextAddress(), FreePorts.nextAddress(), FreePorts.nextAddress());
+    List<String> all = Stream.generate(FreePorts::nextAddress).limit(3).toList();
     for (String own : all) {
-      String options = "--minimum-founders 3 --replicas %s --replica-address %s";
-      start(own, ENDLESS, options.formatted(String.join(",", all), own));
+      startReplica(own, all);
     }
-    long program = awaitStart(1).pid();
-    assertEquals(0, waits());
-    members.values().stream()
-        .filter(member -> member.descendants().anyMatch(each -> each.pid() == program))
-        .forEach(Process::destroyForcibly);
+    Start first = awaitStart(1);
+    assertEquals(1, waits());
+    signal("KILL", first.id());
     awaitStart(2);
     assertEquals(List.of(), faults());
-    assertEquals(1, waits());
+    assertEquals(2, waits());
+  }
+
+  @Test
+  @DisplayName(
+      "If the leader of two replicas is killed and restarted, the leader of their new cluster"
+          + " waits")
+  void restartedReplica() throws Exception {
+    List<String> all = Stream.generate(FreePorts::nextAddress).limit(2).toList();
+    for (String own : all) {
+      startReplica(own, all);
+    }
+    Start first = awaitStart(1);
+    long waitsBefore = waits();
+    members.get(first.id()).destroyForcibly().waitFor();
+    startReplica(first.id(), all);
+    awaitStart(2);
+    assertEquals(List.of(), faults());
+    assertEquals(waitsBefore + 1, waits());
   }
 
   @ParameterizedTest
@@ -201,16 +216,24 @@ class ProgramOverlapProcessTest {
   }
 
   @Test
-  @DisplayName(
-      "A sole voter does not wait when it succeeds itself, and its program gets the whole --grace"
-          + " after the member is killed")
+  @DisplayName("A sole voter does not wait when it succeeds itself")
   void soleVoter() throws Exception {
-    ElectionImage.signal("KILL", startCluster(1, LONG_DRAIN, "--grace 10m --restart").pid());
-    Start second = awaitStart(2);
+    ElectionImage.signal("KILL", startCluster(1, 0, "--restart").pid());
+    awaitStart(2);
     assertEquals(0, waits());
-    signal("KILL", second.id());
-    Processes.awaitEnd(second.pid());
-    assertTrue(has("drained"));
+  }
+
+  @Test
+  @DisplayName(
+      "If a sole voter is killed and restarted, its programs do not overlap, despite a long"
+          + " --grace")
+  void restartedSoleVoter() throws Exception {
+    Start first = startCluster(1, ENDLESS, "--grace 10m");
+    members.get(first.id()).destroyForcibly().waitFor();
+    startMember(first.id(), ENDLESS, "--grace 10m");
+    awaitStart(2);
+    assertEquals(List.of(), faults());
+    assertEquals(1, waits());
   }
 
   @Test
@@ -228,10 +251,19 @@ class ProgramOverlapProcessTest {
       addresses.put("m" + i, FreePorts.nextAddress());
     }
     for (String id : addresses.keySet()) {
-      start(
-          id, drainSeconds, "--id %s --state %s%s %s".formatted(id, id, memberOptions(), options));
+      startMember(id, drainSeconds, options);
     }
     return awaitStart(1);
+  }
+
+  private void startMember(String id, int drainSeconds, String options) throws IOException {
+    start(id, drainSeconds, "--id %s --state %s%s %s".formatted(id, id, memberOptions(), options));
+  }
+
+  /** A replica's id is its address. */
+  private void startReplica(String own, List<String> all) throws IOException {
+    String options = "--grace 10m --minimum-founders %d --replicas %s --replica-address %s";
+    start(own, ENDLESS, options.formatted(all.size(), String.join(",", all), own));
   }
 
   private String memberOptions() {

@@ -27,6 +27,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -60,6 +61,10 @@ class SupervisionTest {
       // An assumption has aborted the test before it called supervise().
       return;
     }
+    endMember();
+  }
+
+  private void endMember() {
     supervision.on(SupervisorMessage.of(Kind.MEMBER_GONE));
     assertTimeoutPreemptively(TIMEOUT, supervision::awaitEnd, "it goes on without a member");
   }
@@ -272,12 +277,51 @@ class SupervisionTest {
   @DisplayName(
       "When the member's process has exited, the supervisor terminates the program and then stops")
   void memberGone() throws Exception {
-    supervise(TIMEOUT, "exec sleep 1000");
+    supervise(TIMEOUT, "echo > $FOLDER/ready; exec sleep 1000");
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
     started();
+    awaitReady();
     supervision.on(SupervisorMessage.of(Kind.MEMBER_GONE));
     assertEquals(new SupervisorMessage(Kind.ENDED, "g", 7, 143, Supervision.MEMBER), next());
     assertTimeoutPreemptively(TIMEOUT, supervision::awaitEnd);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName(
+      "When the member's process has exited, the program gets 5 s, despite a longer lease and"
+          + " grace period")
+  void memberGoneEndsLease() throws Exception {
+    startWithCleanUp("sleep 2; touch $FOLDER/early; sleep 7; touch $FOLDER/late");
+
+    endMember();
+
+    assertTrue(Files.exists(folder.resolve("early")));
+    assertTrue(Files.notExists(folder.resolve("late")));
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("The exit of the member's process does not extend a lease that has already ended")
+  void memberGoneAfterLease() throws Exception {
+    startWithCleanUp("sleep 4; touch $FOLDER/late");
+    long aMinuteAgo = System.nanoTime() - TimeUnit.MINUTES.toNanos(1);
+    instruct(new SupervisorMessage(Kind.RENEW, "g", 0, aMinuteAgo, ""));
+
+    endMember();
+
+    assertTrue(Files.notExists(folder.resolve("late")));
+  }
+
+  /** Starts a program that runs {@code cleanUp} when it gets SIGTERM. */
+  private void startWithCleanUp(String cleanUp) throws InterruptedException {
+    supervise(
+        TIMEOUT,
+        "trap '%s; exit' TERM; echo > $FOLDER/ready; while :; do sleep 0.1; done"
+            .formatted(cleanUp));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
+    started();
+    awaitReady();
   }
 
   @Test

@@ -17,9 +17,10 @@ import java.util.OptionalLong;
  * Times the wait of a new leader for work that can outlive the previous leader's lease, such as the
  * program of {@code election run}. The wait has no length unless {@link #setNanos} is called.
  *
- * <p>A leader does not wait if its predecessor has released the lease to it, or if the cluster has
- * had no leader. A release thus also vouches for all earlier leaders, so {@link GroupDriver} delays
- * this member's own release until the wait is over, even if no task has started.
+ * <p>A leader does not wait if its predecessor has released the lease to it, or if a cluster of
+ * persistent members has had no leader. A release thus also vouches for all earlier leaders, so
+ * {@link GroupDriver} delays this member's own release until the wait is over, even if no task has
+ * started.
  */
 public final class FailoverWait {
 
@@ -34,7 +35,13 @@ public final class FailoverWait {
   /** The latest term for which this member has campaigned at the request of a leader. */
   private long handedTerm = -1;
 
-  private boolean clusterHadLeader;
+  private boolean mayHavePredecessor;
+
+  FailoverWait(boolean isReplica) {
+    // Replicas form a new cluster when too many of them restart, and cannot know whether the work
+    // of the old cluster's leader is still stopping.
+    mayHavePredecessor = isReplica;
+  }
 
   public void setNanos(long nanos) {
     lengthNanos = nanos;
@@ -51,11 +58,11 @@ public final class FailoverWait {
     switch (effect) {
       case Effect.Publish(NodeView view) when view.role() != Role.LEADER ->
           // Each leader rewrites the configuration under its own term.
-          clusterHadLeader |=
+          mayHavePredecessor |=
               view.cluster().configuration().id().isNewerThan(ConfigurationId.FIRST);
       // The first leader can be active before its configuration has reached any voter.
       case Effect.Respond(long number, PeerReply.VoteReply vote) ->
-          clusterHadLeader |= vote.granted();
+          mayHavePredecessor |= vote.granted();
       case Effect.Announce told when told.cause() == Cause.HAND_OVER ->
           handedTerm = told.event().term();
       case Effect.Announce told when told.event() instanceof ElectionEvent.LeadershipGained ->
@@ -70,7 +77,7 @@ public final class FailoverWait {
     // A member that succeeds itself continues its earlier wait. Its own work needs no wait, because
     // a task does not start again, and no lease is released, until the task has returned.
     if (term > ledTerm + 1) {
-      boolean waits = clusterHadLeader && term != handedTerm;
+      boolean waits = mayHavePredecessor && term != handedTerm;
       sinceNanos = waits ? OptionalLong.of(nowNanos) : OptionalLong.empty();
     }
     ledTerm = term;

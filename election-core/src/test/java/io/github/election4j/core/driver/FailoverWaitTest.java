@@ -34,7 +34,7 @@ class FailoverWaitTest {
       Configurations.bootstrap(List.of(Member.of("a", "a:1"), Member.of("b", "b:1")));
   private static final Configuration LED = FOUNDERS.withId(new ConfigurationId(1, 2));
 
-  private final FailoverWait wait = new FailoverWait();
+  private FailoverWait wait = new FailoverWait(/* isReplica= */ false);
 
   @BeforeEach
   void setLength() {
@@ -52,7 +52,7 @@ class FailoverWaitTest {
   }
 
   @Test
-  @DisplayName("The first leader of a cluster does not wait, even after split votes")
+  @DisplayName("The first leader of persistent members does not wait, even after split votes")
   void firstLeader() {
     publish(Role.CANDIDATE, 3, FOUNDERS);
     publish(Role.LEADER, 3, LED);
@@ -73,12 +73,23 @@ class FailoverWaitTest {
   }
 
   @Test
-  @DisplayName("A replica that has known a leader waits as the first leader of a new cluster")
-  void newCluster() {
-    publish(Role.FOLLOWER, 1, LED);
+  @DisplayName("A replica waits as the first leader of a cluster, though it has known no leader")
+  void firstReplica() {
+    useReplica();
     publish(Role.CANDIDATE, 9, FOUNDERS);
     gain(9, 100);
     assertEquals(50, wait.leftNanos(100));
+  }
+
+  @Test
+  @DisplayName("A replica does not wait after a hand-over, or when it succeeds itself")
+  void laterReplica() {
+    useReplica();
+    campaignOnRequest(2);
+    gain(2, 100);
+    assertEquals(0, wait.leftNanos(100));
+    gain(3, 200);
+    assertEquals(0, wait.leftNanos(200));
   }
 
   @Test
@@ -110,6 +121,11 @@ class FailoverWaitTest {
     publish(Role.FOLLOWER, 1, LED);
     wait.onEffect(new Effect.EndTasks(2), 100);
     assertEquals(50, wait.leftNanos(100));
+  }
+
+  private void useReplica() {
+    wait = new FailoverWait(/* isReplica= */ true);
+    setLength();
   }
 
   private void publish(Role role, long term, Configuration members) {
