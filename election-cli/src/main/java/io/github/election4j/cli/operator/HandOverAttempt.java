@@ -60,6 +60,9 @@ final class HandOverAttempt {
         if (hasOutcome(answer, Outcome.NOT_FINISHED)) {
           return awaitNext(leader.get(), answer);
         }
+        if (answer.outcome().equals(Client.NO_ANSWER) && isOutOfTime()) {
+          return explainTimeout(named.orElseThrow(), leader.get(), answer);
+        }
         if (!hasOutcome(answer, Outcome.NOT_LEADER)) {
           return answer;
         }
@@ -96,6 +99,27 @@ final class HandOverAttempt {
     return unfinished;
   }
 
+  /**
+   * Asks the leader why it has not replied. A leader replies only when its successor is known, so a
+   * timeout does not show that the command was lost. Returns {@code noAnswer} unless the leader's
+   * status shows an effect of the command.
+   */
+  private Answer explainTimeout(Member leader, StatusReply before, Answer noAnswer)
+      throws InterruptedException {
+    MemberAnswer after = MemberAnswer.query(leader, client.withSearchTimeout());
+    if (after.isHandingOver()) {
+      return Answer.handOverContinues("the command", leader);
+    }
+    if (after.status().filter(now -> !now.active() || now.term() > before.term()).isEmpty()) {
+      return noAnswer;
+    }
+    return new Answer(
+        Values.word(Outcome.NOT_FINISHED),
+        "member '%s' has given up the leadership, but no new leader was known within --timeout; check election status"
+            .formatted(leader.id()),
+        noAnswer.member());
+  }
+
   private static Answer unresponsiveLeader(Member leader) {
     return new Answer(
         Client.NO_ANSWER,
@@ -123,10 +147,14 @@ final class HandOverAttempt {
    * interval remains until the deadline.
    */
   private boolean pause() throws InterruptedException {
-    if (deadlineNanos - System.nanoTime() < POLL_INTERVAL.toNanos()) {
+    if (isOutOfTime()) {
       return false;
     }
     new CountDownLatch(1).await(POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
     return true;
+  }
+
+  private boolean isOutOfTime() {
+    return deadlineNanos - System.nanoTime() < POLL_INTERVAL.toNanos();
   }
 }
