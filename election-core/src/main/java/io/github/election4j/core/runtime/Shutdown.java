@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 
 /**
  * Closes one election within its close timeout: it waits between the steps of the {@link
@@ -72,12 +73,21 @@ final class Shutdown {
     parts.host().closePool().onOpened();
   }
 
-  /** Lets {@code shared} close the election when the JVM shuts down. */
-  void closeAtExit(ShutdownHook shared, Election election) {
+  /**
+   * Lets {@code shared} close the election when the JVM shuts down: see {@link ShutdownHook#add}.
+   */
+  void closeAtExit(
+      ShutdownHook shared,
+      Election election,
+      CompletableFuture<?> startEnded,
+      BooleanSupplier staysOpen) {
     try {
-      shared.add(election);
+      shared.add(election, startEnded, staysOpen);
       hook = () -> shared.remove(election);
     } catch (IllegalStateException | SecurityException refused) {
+      // The failed start closes the election next. Its state machine has not started, and would
+      // report that close as an internal error.
+      driver.abandon();
       throw new ElectionException(
           "member '%s' cannot add its shutdown hook: %s. To start without it, set handOverOnShutdown to false"
               .formatted(parts.self(), refused.getMessage()),

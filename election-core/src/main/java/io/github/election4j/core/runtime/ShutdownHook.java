@@ -5,12 +5,18 @@
 package io.github.election4j.core.runtime;
 
 import io.github.election4j.Election;
+import io.github.election4j.core.platform.Deadline;
 import io.github.election4j.core.platform.SystemPlatform;
 import io.github.election4j.internal.log.Loggers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 
 /**
  * The one shutdown hook that closes all members with {@code handOverOnShutdown}, side by side. It
@@ -21,24 +27,44 @@ final class ShutdownHook {
 
   private static final String NAME = "election-shutdown";
 
+  /**
+   * How long the hook waits for all unfinished starts together. A start may never end, because a
+   * transport can block in it, or call {@code System.exit}. Such a member ends with the process.
+   */
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(2);
+
   /** Created by {@link #add}, because a native image must not hold a thread from its build. */
   volatile Optional<Thread> thread = Optional.empty();
 
   /** Makes a change of {@link #members} atomic with the registration of {@link #thread}. */
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** Each member's transport may need the class loader of the thread that started the member. */
-  private final Map<Election, Optional<ClassLoader>> members = new ConcurrentHashMap<>();
+  /**
+   * What {@link #add} has received for a member.
+   *
+   * @param loader of the thread that started the member, because its transport may need that loader
+   */
+  private record Entry(
+      Optional<ClassLoader> loader, CompletableFuture<?> startEnded, BooleanSupplier staysOpen) {}
 
-  /** Throws an {@link IllegalStateException} if the JVM is shutting down. */
-  void add(Election member) {
+  private final Map<Election, Entry> members = new ConcurrentHashMap<>();
+
+  /**
+   * Adds a member that is about to start.
+   *
+   * @param startEnded completes when the member's start has returned or thrown
+   * @param staysOpen asked during the shutdown; true if the hook must not close the member
+   * @throws IllegalStateException if the JVM is shutting down
+   */
+  void add(Election member, CompletableFuture<?> startEnded, BooleanSupplier staysOpen) {
     lock.lock();
     try {
       if (members.isEmpty() || Loggers.isJvmShuttingDown()) {
         thread = Optional.of(SystemPlatform.INSTANCE.newPlatformThread(NAME, this::run));
         Runtime.getRuntime().addShutdownHook(thread.orElseThrow());
       }
-      members.put(member, Optional.ofNullable(Thread.currentThread().getContextClassLoader()));
+      ClassLoader loader = Thread.currentThread().getContextClassLoader();
+      members.put(member, new Entry(Optional.ofNullable(loader), startEnded, staysOpen));
     } finally {
       lock.unlock();
     }
@@ -58,10 +84,18 @@ final class ShutdownHook {
   }
 
   private void run() {
-    for (var member : members.entrySet()) {
-      Thread.currentThread().setContextClassLoader(member.getValue().orElse(null));
-      member.getKey().beginClose();
-    }
-    members.keySet().forEach(Election::close);
+    List<Election> closing = new ArrayList<>();
+    Deadline startDeadline = Deadline.after(SystemPlatform.INSTANCE, START_TIMEOUT);
+    members.forEach(
+        (member, entry) -> {
+          // A state machine that has not started would report the close as an internal error.
+          if (BlockingDriver.awaitUninterruptibly(entry.startEnded(), startDeadline)
+              && !entry.staysOpen().getAsBoolean()) {
+            Thread.currentThread().setContextClassLoader(entry.loader().orElse(null));
+            member.beginClose();
+            closing.add(member);
+          }
+        });
+    closing.forEach(Election::close);
   }
 }

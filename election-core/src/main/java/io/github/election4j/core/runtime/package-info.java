@@ -65,7 +65,7 @@
  *   <dt>{@code election-ID-discovery}
  *   <dd>One per supplier of members. Polls the supplier.
  *   <dt>{@code election-shutdown}
- *   <dd>The one shutdown hook of the process. Closes all elections that hand over on shutdown.
+ *   <dd>The one shutdown hook of the process. Closes the elections that hand over on shutdown.
  *   <dt>{@code election-rehearsal}
  *   <dd>Runs for about a second, to warm up the code of a failover.
  *   <dt>{@code election-log}

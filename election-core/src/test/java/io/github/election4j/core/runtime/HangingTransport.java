@@ -27,7 +27,8 @@ final class HangingTransport implements TransportProvider {
   private final AtomicInteger calls = new AtomicInteger();
   private final AtomicInteger open = new AtomicInteger();
   private volatile Optional<RequestHandler> handler = Optional.empty();
-  private volatile Optional<Error> peersError = Optional.empty();
+  private volatile Runnable onPeers = () -> {};
+  private volatile Runnable onServe = () -> {};
 
   int calls() {
     return calls.get();
@@ -35,7 +36,22 @@ final class HangingTransport implements TransportProvider {
 
   /** From now on the transport throws this when it learns the members. */
   void failOnPeers(Error error) {
-    peersError = Optional.of(error);
+    onPeers(
+        () -> {
+          throw error;
+        });
+  }
+
+  /** A start tells the transport the members before the state machine has started. */
+  HangingTransport onPeers(Runnable action) {
+    onPeers = action;
+    return this;
+  }
+
+  /** A start calls {@code serve} after the state machine has started. */
+  HangingTransport onServe(Runnable action) {
+    onServe = action;
+    return this;
   }
 
   int open() {
@@ -76,13 +92,12 @@ final class HangingTransport implements TransportProvider {
     @Override
     public void serve(RequestHandler newHandler) {
       handler = Optional.of(newHandler);
+      onServe.run();
     }
 
     @Override
     public void peersChanged(Collection<Member> peers) {
-      if (peersError.isPresent()) {
-        throw peersError.get();
-      }
+      onPeers.run();
     }
 
     @Override

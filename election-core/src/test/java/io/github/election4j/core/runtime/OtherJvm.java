@@ -4,6 +4,9 @@
  */
 package io.github.election4j.core.runtime;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.github.election4j.Election;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.testkit.Await;
@@ -14,6 +17,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 
@@ -35,6 +39,24 @@ public final class OtherJvm {
     words.add(main.getName());
     words.addAll(List.of(arguments));
     return new ProcessBuilder(words).redirectErrorStream(true).start();
+  }
+
+  /** Runs a program that prints little, and returns its lines. It must exit with {@code status}. */
+  static List<String> run(Class<?> main, int status, String... arguments) throws Exception {
+    Process process = start(main, List.of(), arguments);
+    try {
+      assertTrue(process.waitFor(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS), "it has not exited");
+      List<String> lines = process.inputReader().lines().toList();
+      assertEquals(status, process.exitValue(), lines::toString);
+      return lines;
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  /** Returns the lines that a program has marked as its steps, without those of the log. */
+  static List<String> steps(List<String> lines) {
+    return lines.stream().filter(line -> line.startsWith("> ")).toList();
   }
 
   static List<String> classPath(Class<?> main) {

@@ -5,7 +5,6 @@
 package io.github.election4j.core.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
@@ -36,15 +35,7 @@ class ProcessExitTest {
 
   /** Returns the steps that the process has printed. A process that waits for its grace fails. */
   private List<String> run(Story story) throws Exception {
-    Process process = OtherJvm.start(Program.class, List.of(), story.name());
-    try {
-      assertTrue(process.waitFor(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
-      List<String> lines = process.inputReader().lines().toList();
-      assertEquals(STATUS, process.exitValue(), lines::toString);
-      return lines.stream().filter(line -> line.startsWith("> ")).toList();
-    } finally {
-      process.destroyForcibly();
-    }
+    return OtherJvm.steps(OtherJvm.run(Program.class, STATUS, story.name()));
   }
 
   @ParameterizedTest

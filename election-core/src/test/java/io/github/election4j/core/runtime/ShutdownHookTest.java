@@ -10,14 +10,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
+import io.github.election4j.OnFailure;
+import io.github.election4j.Schedule;
 import io.github.election4j.core.platform.SystemPlatform;
 import io.github.election4j.testkit.Await;
 import java.io.BufferedReader;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -54,6 +60,25 @@ class ShutdownHookTest {
     } finally {
       process.destroyForcibly();
     }
+  }
+
+  @Test
+  @DisplayName(
+      "By default, the hook leaves open only a leader that has never had a task or job, and decides"
+          + " for each group")
+  void leaderWithoutWork() throws Exception {
+    assertEquals(
+        List.of(
+            "> listener leads",
+            "> explicit CLOSED",
+            "> follower CLOSED",
+            "> whileLeader CLOSED",
+            "> onFailure CLOSED",
+            "> whileLeaderOnce CLOSED",
+            "> schedule CLOSED",
+            "> runJobIfLeader CLOSED",
+            "> cancelled CLOSED"),
+        OtherJvm.steps(OtherJvm.run(SeveralGroups.class, 0)));
   }
 
   @Test
@@ -99,6 +124,56 @@ class ShutdownHookTest {
     assertTrue(wasThere.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
 
+  /** Unlike {@link Thread#join}, also waits for a hook that the JVM has not started yet. */
+  static void awaitEnd(Thread hook) {
+    Await.until("the hook has returned", () -> hook.getState() == Thread.State.TERMINATED);
+  }
+
+  /** A process that exits, and prints the state in which the hook has left each member. */
+  static final class SeveralGroups {
+
+    private static final HostRegistry HOSTS = new HostRegistry(SystemPlatform.INSTANCE);
+    private static final Map<String, Election> MEMBERS = new LinkedHashMap<>();
+
+    private SeveralGroups() {}
+
+    public static void main(String[] arguments) throws Exception {
+      start("listener", builder -> builder.listener((at, event) -> {}));
+      start("explicit", builder -> builder.handOverOnShutdown(true));
+      Election follower = start("follower", builder -> builder.eligible(false));
+      start("whileLeader").whileLeader(leadership -> {});
+      start("onFailure").whileLeader(leadership -> {}, OnFailure.retry());
+      start("whileLeaderOnce").whileLeaderOnce(leadership -> {});
+      start("schedule").schedule("job", Schedule.every(Duration.ofDays(36_500)), run -> {});
+      start("runJobIfLeader").runJobIfLeader("job", job -> {});
+      start("cancelled").whileLeader(leadership -> {}).close();
+      for (Election member : MEMBERS.values()) {
+        Await.until("it leads", () -> member.equals(follower) || member.isLeader());
+      }
+      Runtime.getRuntime().addShutdownHook(new Thread(SeveralGroups::print));
+      System.exit(0);
+    }
+
+    private static Election start(String group) {
+      return start(group, UnaryOperator.identity());
+    }
+
+    private static Election start(String group, UnaryOperator<ElectionBuilder> settings) {
+      ElectionBuilder builder = ShutdownProcess.member().group(group).rehearse(false);
+      Election member = settings.apply(builder).engine(new CoreElectionEngine(HOSTS)).start();
+      MEMBERS.put(group, member);
+      return member;
+    }
+
+    private static void print() {
+      awaitEnd(HOSTS.shutdownHook.thread.orElseThrow());
+      MEMBERS.forEach(
+          (group, member) ->
+              System.out.println(
+                  "> " + group + " " + (member.isLeader() ? "leads" : member.status().role())));
+    }
+  }
+
   /** A process with one member that hands over when the process is asked to end. */
   static final class ShutdownProcess {
 
@@ -107,6 +182,7 @@ class ShutdownHookTest {
     public static void main(String[] arguments) throws InterruptedException {
       Election election =
           member()
+              .handOverOnShutdown(true)
               .listener((at, event) -> System.out.println(event.getClass().getSimpleName()))
               .start();
       new CountDownLatch(1).await();

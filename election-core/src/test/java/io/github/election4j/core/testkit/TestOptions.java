@@ -35,6 +35,7 @@ public final class TestOptions {
         yieldAfter,
         stretchUpTo,
         defaults.jobGrace(),
+        defaults.hookNeedsWork(),
         defaults.eligible(),
         firstTermFromClock,
         minimumFounders,
