@@ -34,11 +34,13 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * ready. With {@code election.enabled=false}, the bean neither votes nor leads, and has no meters.
  * With {@code election.standalone=true}, it leads without an election.
  *
- * <p>Unless {@code election.task-grace} or {@code election.close-timeout} is set, a time above 30 s
- * for which Spring waits at a shutdown is the grace period, up to one hour. That time is {@code
- * spring.lifecycle.timeout-per-shutdown-phase}, or the scheduler's {@code await-termination-period}
- * if it is longer and {@code await-termination} is true. A standalone member ignores both. The
- * context closes the member, so {@code election.hand-over-on-shutdown} is false by default.
+ * <p>Unless {@code election.task-grace} or {@code election.close-timeout} is set, the grace period
+ * of scheduled jobs is the time for which Spring waits at a shutdown, within 15 to 27 s. Spring's
+ * default of 30 s thus gives 27 s. A time above 30 s is the grace period of both jobs and tasks, up
+ * to one hour. Spring's time is {@code spring.lifecycle.timeout-per-shutdown-phase}, or the
+ * scheduler's {@code await-termination-period} if it is longer and {@code await-termination} is
+ * true. A standalone member ignores both. The context closes the member, so {@code
+ * election.hand-over-on-shutdown} is false by default.
  *
  * <p>This auto-configuration backs off if the application defines its own {@link Election} bean.
  * {@link LeaderScheduled} then works with the application's bean.

@@ -32,9 +32,19 @@ class MetadataTest {
           "hand-over-on-shutdown",
           ". Spring Boot needs no such hook, because the context closes the member",
           "task-grace",
-          ". Unless this setting, --close-timeout or --standalone is set, a value above 30s of"
-              + " spring.lifecycle.timeout-per-shutdown-phase, or of the period for which the"
-              + " scheduler awaits termination, acts as this setting");
+          ". Unless this setting, --close-timeout or --standalone is set, scheduled jobs get"
+              + " Spring's time within 15s to 27s, and a time above 30s acts as this setting."
+              + " Spring's time is spring.lifecycle.timeout-per-shutdown-phase, or the period for"
+              + " which the scheduler awaits termination if that is longer",
+          "close-timeout",
+          ". Any value makes the starter ignore Spring's shutdown time, so scheduled jobs then get"
+              + " at most 15s unless --task-grace is set");
+
+  /** The settings whose default phrase differs in the starter. */
+  private static final Map<String, String> DEFAULTS_IN_SPRING =
+      Map.of(
+          "task-grace", "1s for tasks, 27s for scheduled jobs",
+          "close-timeout", "2s, or 40.5s with scheduled jobs");
 
   @Test
   @DisplayName(
@@ -73,16 +83,15 @@ class MetadataTest {
             ? Optional.of("false")
             : setting.valueIn(Election.builder());
     boolean isSwitch = setting.placeholder().isEmpty();
+    String defaultText = DEFAULTS_IN_SPRING.getOrDefault(setting.key(), setting.defaultText());
     String help =
-        setting.help().replace("; repeat for each", "; list each")
+        setting.help().replace("; repeat for each", "; list each").replace("below 15s", "below 27s")
             + IN_SPRING.getOrDefault(setting.key(), "");
     String description =
         Character.toUpperCase(help.charAt(0))
             + help.substring(1)
             + (isSwitch ? "." : ". Value: " + setting.placeholder() + ".")
-            + (value.isPresent() || setting.defaultText().isEmpty()
-                ? ""
-                : " Default: " + setting.defaultText() + ".");
+            + (value.isPresent() || defaultText.isEmpty() ? "" : " Default: " + defaultText + ".");
     String type = setting.isList() ? "java.util.List<java.lang.String>" : "java.lang.String";
     return property(
         plural(setting.key()),

@@ -79,8 +79,8 @@ class ShownDefaultsTest {
           Map.entry("tls-key", List.of()),
           Map.entry("timing", List.of()),
           Map.entry("replica-staleness", List.of("0ms")),
-          Map.entry("task-grace", List.of("1s", "15s")),
-          Map.entry("close-timeout", List.of("2s", "22.5s")),
+          Map.entry("task-grace", List.of("1s", "27s")),
+          Map.entry("close-timeout", List.of("2s", "40.5s")),
           Map.entry("platform-threads", List.of("true")));
 
   /** The words that users know for the effective values. Any other value keeps its name. */

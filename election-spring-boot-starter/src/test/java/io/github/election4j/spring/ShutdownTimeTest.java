@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.github.election4j.Election;
+import io.github.election4j.ElectionSettings.HandOver;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -36,7 +38,7 @@ class ShutdownTimeTest {
     void run() {}
   }
 
-  /** The shutdown time is 1.5 times the grace period of scheduled jobs, by default 22.5 s. */
+  /** The shutdown time is 1.5 times the grace period of scheduled jobs. */
   @ParameterizedTest
   @CsvSource({
     PHASE + "2m, 180000",
@@ -56,17 +58,29 @@ class ShutdownTimeTest {
 
   @ParameterizedTest
   @CsvSource({
-    PHASE + "30s",
-    PHASE + "1s",
-    PHASE,
-    AWAIT + "true",
-    AWAIT + "true " + PERIOD + "30s",
-    PERIOD + "2m",
-    AWAIT + "false " + PERIOD + "2m"
+    "--other=true, 27",
+    PHASE + ", 27",
+    PHASE + "30s, 27",
+    PHASE + "28s, 27",
+    PHASE + "20s, 20",
+    PHASE + "14s, 15",
+    PHASE + "0s, 15",
+    AWAIT + "true, 27",
+    AWAIT + "true " + PERIOD + "30s " + PHASE + "1s, 27",
+    AWAIT + "true " + PERIOD + "24s " + PHASE + "20s, 24",
+    PERIOD + "2m, 27",
+    AWAIT + "false " + PERIOD + "2m " + PHASE + "20s, 20"
   })
-  @DisplayName("A time of at most 30 s, or a period that Spring does not await, changes nothing")
-  void otherTime(String arguments) {
-    assertEquals(22_500, shutdownMillis(arguments));
+  @DisplayName("A time of up to 30 s is the grace period of scheduled jobs, within 15 to 27 s")
+  void usualTime(String arguments, long graceSeconds) {
+    assertEquals(graceSeconds * 1_500, shutdownMillis(arguments));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--other=true, 1", PHASE + "20s, 1", PHASE + "30s, 1", PHASE + "31s, 31"})
+  @DisplayName("Only a time above 30 s changes the grace period of tasks")
+  void tasks(String argument, long graceSeconds) {
+    assertEquals(Duration.ofSeconds(graceSeconds), handOverSettings(argument).taskGrace());
   }
 
   @ParameterizedTest
@@ -109,10 +123,12 @@ class ShutdownTimeTest {
   })
   @DisplayName("The member has no shutdown hook, unless election.hand-over-on-shutdown is true")
   void hook(String argument, boolean hasHook) {
-    try (ConfigurableApplicationContext application = start(argument)) {
-      ElectionEnvironment environment = new ElectionEnvironment(application.getEnvironment());
+    assertEquals(hasHook, handOverSettings(argument).onShutdown());
+  }
 
-      assertEquals(hasHook, environment.builder().settings().handOver().onShutdown());
+  private HandOver handOverSettings(String argument) {
+    try (ConfigurableApplicationContext application = start(argument)) {
+      return new ElectionEnvironment(application.getEnvironment()).builder().settings().handOver();
     }
   }
 
