@@ -55,6 +55,12 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <groupId>jakarta.ejb</groupId>
+      <artifactId>jakarta.ejb-api</artifactId>
+      <version>4.0.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.github.election4j</groupId>
       <artifactId>election-api</artifactId>
       <type>test-jar</type>

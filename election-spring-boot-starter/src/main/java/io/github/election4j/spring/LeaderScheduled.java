@@ -46,16 +46,26 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p><b>A run that ignores its interrupt, as JDBC and JPA do on a platform thread, can overlap the
  * next leader's repetition or next tick:</b> see {@link ScheduledRun#isValid()}.
  *
+ * <p><b>A transaction rolls back if its run is cut short.</b> This applies to each method of your
+ * beans with Spring's or Jakarta's {@code @Transactional}, on the thread of a job or task. Even a
+ * checked exception then causes a rollback, if the run was interrupted, has lost its lease, or has
+ * seen {@link ScheduledRun#isHandingOver()} return true. The method's own rules win, so declare
+ * {@code noRollbackFor} if it must commit. A method that only joins a transaction causes that
+ * rollback only with an {@link InterruptedException}, so its caller can handle other exceptions. A
+ * method that catches the interrupt itself and returns still commits.
+ *
  * <p>The application fails to start in these cases:
  *
  * <ul>
  *   <li>The method or its class is {@code Async}, the result is a future or reactive, or the method
  *       is a Kotlin {@code suspend} function. A hand-over would not wait for the work.
  *   <li>The method is also {@code Scheduled}, so it would run on every replica.
- *   <li>The method has a read-write {@code @Transactional} that would commit after a checked
- *       exception, such as the one that an interrupt causes. Add {@code rollbackFor =
- *       Exception.class}. In Java only declared exceptions count, and in Kotlin all do. The methods
- *       that the job calls are not checked.
+ *   <li>The method has a read-write transaction that would commit after a checked exception, and
+ *       that the rule above does not reach: it comes from EJB's annotation, from attributes by
+ *       method name, or from a parent context without the starter. Use {@code
+ *       Transactional(rollbackFor = Exception.class)}, or the same rule in those attributes. In
+ *       Java only declared exceptions count, and in Kotlin all do. The methods that the job calls
+ *       are not checked.
  *   <li>The job has {@link #atLeastOnceWithin} and ShedLock's {@code @SchedulerLock}, whose lock
  *       would skip the repetition after a crash.
  *   <li>{@link #scheduler} is set, or {@link #zone} is set without {@link #cron}.

@@ -20,12 +20,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Propagation;
-import org.springframework.transaction.annotation.RollbackOn;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.CompositeTransactionAttributeSource;
+import org.springframework.transaction.interceptor.MatchAlwaysTransactionAttributeSource;
+import org.springframework.transaction.interceptor.RollbackRuleAttribute;
+import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
 
-/** {@code system-tests/spring-service/run} shows the rollback itself, with a database. */
+/** {@code system-tests/database-jobs/run} shows the rollback itself, with a database. */
 @DisplayName("The refusal of a job whose transaction would not roll back")
 class RollbackCheckTest {
 
@@ -70,8 +75,32 @@ class RollbackCheckTest {
   @EnableTransactionManagement
   static class ByDefault {}
 
-  @EnableTransactionManagement(rollbackOn = RollbackOn.ALL_EXCEPTIONS)
-  static class ForAllExceptions {}
+  static class ForAllExceptions extends MatchAlwaysTransactionAttributeSource {
+    private static final long serialVersionUID = 1;
+
+    ForAllExceptions() {
+      setTransactionAttribute(
+          new RuleBasedTransactionAttribute(
+              TransactionDefinition.PROPAGATION_REQUIRED,
+              List.of(RollbackRuleAttribute.ROLLBACK_ON_ALL_EXCEPTIONS)));
+    }
+  }
+
+  /** Reads the same annotations, but is no source that the starter can add its rule to. */
+  static class WithoutRule extends CompositeTransactionAttributeSource {
+    private static final long serialVersionUID = 1;
+
+    WithoutRule() {
+      super(new AnnotationTransactionAttributeSource(/* publicMethodsOnly= */ false));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {ByItsClass.class, Partly.class})
+  @DisplayName("The application starts if the starter's own rule rolls back the job's transaction")
+  void reachedByRule(Class<?> jobs) {
+    assertEquals(1, scheduled(jobs, ByDefault.class));
+  }
 
   @ParameterizedTest
   @ValueSource(classes = {ByItsClass.class, Partly.class})
@@ -79,7 +108,7 @@ class RollbackCheckTest {
       "The start fails if a job would commit after a checked exception, and names the method and"
           + " the remedy")
   void commits(Class<?> jobs) {
-    Exception failure = assertThrows(Exception.class, () -> scheduled(jobs, ByDefault.class));
+    Exception failure = assertThrows(Exception.class, () -> scheduled(jobs, WithoutRule.class));
 
     String message = failure.getCause().getMessage();
     assertTrue(message.contains(jobs.getName() + ".run"), message);
@@ -91,7 +120,7 @@ class RollbackCheckTest {
       "The application starts if each job rolls back, only reads, has no transaction, declares no"
           + " checked exception or is disabled")
   void harmless() {
-    assertEquals(5, scheduled(Harmless.class, ByDefault.class));
+    assertEquals(5, scheduled(Harmless.class, WithoutRule.class));
   }
 
   @Test
@@ -103,7 +132,7 @@ class RollbackCheckTest {
   @Test
   @DisplayName("A process with election.enabled=false starts, because it runs no job")
   void disabledMember() {
-    assertEquals(0, scheduled(ByItsClass.class, ByDefault.class, "--election.enabled=false"));
+    assertEquals(0, scheduled(ByItsClass.class, WithoutRule.class, "--election.enabled=false"));
   }
 
   @ConfigurationProperties("rebound")
@@ -122,7 +151,7 @@ class RollbackCheckTest {
   void enabledByRefresh() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Rebound.class)
-            .with(context -> context.registerBean(ByDefault.class))
+            .with(context -> context.registerBean(WithoutRule.class))
             .run("--election.eligible=false")) {
       application.stop();
       application

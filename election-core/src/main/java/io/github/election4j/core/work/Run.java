@@ -172,6 +172,14 @@ final class Run implements Leadership {
     return interrupted || foundInvalid || hasOutlastedLease();
   }
 
+  /**
+   * Whether the end of the leadership may have caused {@code thrown}. Work that has been told of a
+   * hand-over may stop with any exception, even before its interrupt.
+   */
+  boolean mayStopWith(Throwable thrown) {
+    return foundHandOver || !isFailure(thrown);
+  }
+
   /** Whether the next leader may already be working beside this run. */
   boolean hasOutlastedLease() {
     // Check hasValidLease() before isHandingOver(), because a hand-over may begin between the two

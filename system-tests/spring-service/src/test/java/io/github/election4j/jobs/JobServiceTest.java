@@ -5,6 +5,7 @@
 package io.github.election4j.jobs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kotlin.coroutines.Continuation;
 import org.junit.jupiter.api.AfterEach;
@@ -89,6 +91,20 @@ class JobServiceTest {
       assertStepsAroundSigterm(
           PoolService.class, List.of("> running", "> INTERRUPTED, leads true"), CLASS_PATH);
     }
+  }
+
+  @Test
+  @DisplayName("A service without spring-tx runs its job")
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
+  void withoutTransactions() throws IOException {
+    String classPath =
+        Stream.of(CLASS_PATH.split(File.pathSeparator))
+            .filter(entry -> !entry.contains("spring-tx"))
+            .collect(Collectors.joining(File.pathSeparator));
+    assertNotEquals(CLASS_PATH, classPath);
+
+    assertStepsAroundSigterm(
+        PoolService.class, List.of("> running", "> INTERRUPTED, leads true"), classPath);
   }
 
   private void assertStepsAroundSigterm(
