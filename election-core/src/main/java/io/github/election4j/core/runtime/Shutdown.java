@@ -86,7 +86,7 @@ final class Shutdown {
       hook = () -> shared.remove(election);
     } catch (IllegalStateException | SecurityException refused) {
       // The failed start closes the election next. Its state machine has not started, and would
-      // report that close as an internal error.
+      // treat that close as a broken invariant.
       driver.abandon();
       throw new ElectionException(
           "member '%s' cannot add its shutdown hook: %s. To start without it, set handOverOnShutdown to false"

@@ -88,7 +88,7 @@ final class ShutdownHook {
     Deadline startDeadline = Deadline.after(SystemPlatform.INSTANCE, START_TIMEOUT);
     members.forEach(
         (member, entry) -> {
-          // A state machine that has not started would report the close as an internal error.
+          // A state machine that has not started treats a close as a broken invariant.
           if (BlockingDriver.awaitUninterruptibly(entry.startEnded(), startDeadline)
               && !entry.staysOpen().getAsBoolean()) {
             Thread.currentThread().setContextClassLoader(entry.loader().orElse(null));

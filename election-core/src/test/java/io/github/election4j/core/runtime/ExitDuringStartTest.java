@@ -5,15 +5,15 @@
 package io.github.election4j.core.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.github.election4j.Election;
+import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionException;
 import io.github.election4j.Role;
-import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.platform.SystemPlatform;
 import io.github.election4j.testkit.Await;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -32,11 +32,9 @@ class ExitDuringStartTest {
 
   private static final int STATUS = 7;
 
-  /** Returns the steps that the process has printed. */
+  /** Returns the steps that the process has printed, which include the failure of any member. */
   private static List<String> run(Story story) throws Exception {
-    List<String> lines = OtherJvm.run(Program.class, STATUS, story.name());
-    assertFalse(lines.stream().anyMatch(line -> line.contains("Internal error")), lines::toString);
-    return OtherJvm.steps(lines);
+    return OtherJvm.steps(OtherJvm.run(Program.class, STATUS, story.name()));
   }
 
   @Test
@@ -46,7 +44,7 @@ class ExitDuringStartTest {
   }
 
   @Test
-  @DisplayName("A start that can no longer add the hook is refused, without an internal error")
+  @DisplayName("A start that can no longer add the hook is refused, and its member does not fail")
   void beforeHook() throws Exception {
     assertEquals(List.of("> refused", "> earlier CLOSED"), run(Story.BEFORE_HOOK));
   }
@@ -87,7 +85,6 @@ class ExitDuringStartTest {
           () -> {
             storyEnded.join();
             ShutdownHookTest.awaitEnd(HOOK);
-            MemberLog.flush(Await.TIMEOUT);
             System.out.println("> earlier " + EARLIER.status().role());
           };
       Runtime.getRuntime().addShutdownHook(new Thread(report));
@@ -111,8 +108,17 @@ class ExitDuringStartTest {
     }
 
     private static void exitBeforeMachineStarts() {
+      Runnable exitAndLinger =
+          () -> {
+            if (HOOK.getState() == Thread.State.NEW) {
+              beginExit();
+              // Gives a hook that does not wait for the start the time to close the member.
+              Await.holdsFor(
+                  Duration.ofMillis(500), "the start lingers", () -> true, HOOK::getState);
+            }
+          };
       long sinceNanos = System.nanoTime();
-      Election late = start("late", new HangingTransport().onPeers(Program::beginExit));
+      Election late = start("late", new HangingTransport().onPeers(exitAndLinger));
       boolean wasStalled = System.nanoTime() - sinceNanos >= START_TIMEOUT.toNanos();
       ShutdownHookTest.awaitEnd(HOOK);
       // After a stall of the machine, the hook may have stopped waiting for the start.
@@ -148,15 +154,15 @@ class ExitDuringStartTest {
       beginExit();
     }
 
-    /** Begins the JVM's shutdown, and returns when the library's hook waits or has ended. */
+    /** Begins the JVM's shutdown, and returns when the library's hook has started. */
     private static void beginExit() {
-      if (HOOK.getState() == Thread.State.NEW) {
-        Thread.ofPlatform().start(() -> System.exit(STATUS));
-        Await.until(
-            "the hook waits or has ended",
-            () ->
-                HOOK.getState() == Thread.State.TIMED_WAITING
-                    || HOOK.getState() == Thread.State.TERMINATED);
+      Thread.ofPlatform().start(() -> System.exit(STATUS));
+      Await.until("the hook has started", () -> HOOK.getState() != Thread.State.NEW);
+    }
+
+    private static void printFailure(Instant at, ElectionEvent event) {
+      if (event instanceof ElectionEvent.Stopped stopped) {
+        stopped.failure().ifPresent(failure -> System.out.println("> " + failure));
       }
     }
 
@@ -166,6 +172,7 @@ class ExitDuringStartTest {
           .member("a", "a")
           .member("b", "b")
           .group(group)
+          .listener(Program::printFailure)
           .closeTimeout(Await.TIMEOUT)
           .transport(transport)
           .volatileVotes()
