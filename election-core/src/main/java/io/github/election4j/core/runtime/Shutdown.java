@@ -85,9 +85,6 @@ final class Shutdown {
       shared.add(election, startEnded, staysOpen);
       hook = () -> shared.remove(election);
     } catch (IllegalStateException | SecurityException refused) {
-      // The failed start closes the election next. Its state machine has not started, and would
-      // treat that close as a broken invariant.
-      driver.abandon();
       throw new ElectionException(
           "member '%s' cannot add its shutdown hook: %s. To start without it, set handOverOnShutdown to false"
               .formatted(parts.self(), refused.getMessage()),

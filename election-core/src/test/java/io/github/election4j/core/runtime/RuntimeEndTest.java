@@ -295,6 +295,37 @@ class RuntimeEndTest {
   }
 
   @Test
+  @DisplayName(
+      "A start that fails before the state machine has started closes the member, and breaks no"
+          + " invariant")
+  void failingTransportAtStart() {
+    HangingTransport transport = new HangingTransport();
+    transport.failOnPeers(new NoClassDefFoundError("client"));
+    Observed observed = new Observed();
+    Member self = Member.of("early", "early");
+    ElectionPlan plan =
+        new ElectionPlan(
+            self,
+            List.of(self, Member.of("peer", "peer")),
+            QUICK,
+            new ElectionPlan.Seams(transport, new ElectionPlan.Storage.Custom(new TestStore())),
+            new ElectionPlan.UserCode(
+                List.of(),
+                ElectionPlan.UserThreads.VIRTUAL,
+                Optional.empty(),
+                false,
+                List.of(observed)));
+
+    assertThrows(
+        NoClassDefFoundError.class,
+        () -> new CoreElectionEngine().start(plan, StartOptions.DEFAULTS));
+
+    Await.until("the observer is closed", observed::isClosed);
+    assertEquals(Role.CLOSED, observed.election().orElseThrow().status().role());
+    assertEquals(0, transport.open());
+  }
+
+  @Test
   @DisplayName("Interrupting a caller never interrupts the thread that saves the member's votes")
   void interruptsDoNotReachTheStore() {
     TestStore store = new TestStore();
