@@ -43,8 +43,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * that choice. If the application defines its own {@link Election} bean, that bean's builder
  * chooses the threads.
  *
- * <p><b>A run that ignores its interrupt, as JDBC and JPA do on a platform thread, can overlap the
- * next leader's repetition or next tick:</b> see {@link ScheduledRun#isValid()}.
+ * <p>JDBC and JPA ignore an interrupt on a platform thread, so the next leader does not start the
+ * job while the former leader answers that it is still running the job. <b>That wait has limits, so
+ * runs can overlap after a long pause or a partition:</b> see {@link ScheduledRun#isValid()}.
  *
  * <p><b>A transaction rolls back if its run is cut short.</b> This applies to each method of your
  * beans with Spring's or Jakarta's {@code @Transactional}, on the thread of a job or task. Even a
@@ -112,7 +113,8 @@ public @interface LeaderScheduled {
   String cron() default "";
 
   /**
-   * The time zone of {@link #cron}. It must be the same on all members.
+   * The time zone of {@link #cron}. It must be the same on all members. The scheduler's clock can
+   * miss a bean's call of {@code TimeZone.setDefault}, so make that call in {@code main}.
    *
    * @return the id of a zone; by default the zone of the scheduler bean's clock, or else the zone
    *     that the JVM has when all beans have been created
@@ -168,8 +170,8 @@ public @interface LeaderScheduled {
    * time. <b>A newly deployed job also runs its latest tick at once,</b> if that tick is younger
    * than this time, and a finished run is repeated if its records were lost: see {@link
    * Schedule#atLeastOnceWithin}. This attribute needs {@link #cron} or {@link #fixedRate}. The
-   * interrupted run can overlap the repetition: see {@link ScheduledRun#isValid()}. With {@code
-   * election.standalone}, no tick from before the application's start is run.
+   * repetition waits for the interrupted run, within limits: see {@link ScheduledRun#isValid()}.
+   * With {@code election.standalone}, no tick from before the application's start is run.
    *
    * @return a number in {@link #timeUnit}, or a duration such as {@code 6h}; by default an
    *     interrupted run is not repeated
