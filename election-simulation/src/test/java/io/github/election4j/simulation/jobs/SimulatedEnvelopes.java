@@ -4,6 +4,7 @@
  */
 package io.github.election4j.simulation.jobs;
 
+import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 import static io.github.election4j.core.testkit.Nanos.SECOND;
 
 import io.github.election4j.core.records.JobRecord;
@@ -11,10 +12,14 @@ import io.github.election4j.core.records.RecordCodec;
 import io.github.election4j.core.records.RecordMessage;
 import io.github.election4j.core.records.RecordMessage.Kind;
 import io.github.election4j.core.testkit.Invariant;
+import io.github.election4j.core.work.RunningJobsCodec;
 import io.github.election4j.internal.adapter.Calls;
 import io.github.election4j.internal.adapter.Router;
+import io.github.election4j.simulation.jobs.FormerLeaderContacts.Question;
+import io.github.election4j.simulation.jobs.FormerLeaderContacts.Result;
 import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
@@ -30,8 +35,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The envelopes of one process, over the real protocol of the adapter for bytes and the network of
@@ -44,6 +52,12 @@ public final class SimulatedEnvelopes implements Router.Receiver {
 
   /** Less than any transport may declare, so that even a few records need several envelopes. */
   private static final int MAX_FRAME_BYTES = 700;
+
+  /** The longest round trip of a network without a fault. */
+  private static final long PROMPT_NANOS = 10 * MILLISECOND;
+
+  /** A lost envelope takes a second to fail, and another until it is repeated. */
+  private static final long RETRY_NANOS = 2 * SECOND + JobTimes.RECORD_NANOS;
 
   /** The way of one envelope and of its reply. A message that is lost never arrives. */
   public interface Route {
@@ -68,11 +82,17 @@ public final class SimulatedEnvelopes implements Router.Receiver {
   /** The records of earlier leaders that this process has sent. */
   private final Set<JobRecord> inherited = new HashSet<>();
 
+  /** When an envelope with records to each peer was last found to be late, lost or refused. */
+  private final Map<String, Long> delayedAt = new HashMap<>();
+
   /** The latest term in which this process has sent all its records to a peer. */
   private long completeTerm;
 
   /** While this is true, it answers no envelope, as when its worker is starved. */
   boolean isDeaf;
+
+  /** While this is true, a firewall refuses the envelopes to this process, although it lives. */
+  boolean isRefusing;
 
   /** How many of its next reads the network loses. */
   int readsToLose;
@@ -90,10 +110,6 @@ public final class SimulatedEnvelopes implements Router.Receiver {
 
   public CompletableFuture<Envelope> exchange(
       String peer, Envelope request, Duration timeout, Route route) {
-    CompletableFuture<Envelope> reply = new CompletableFuture<>();
-    RecordMessage message = decode(request);
-    checkIsNeeded(peer, message);
-    checkReadIsFinal(message);
     Calls.Call<Envelope> call;
     try {
       call = calls.newCall(peer, request);
@@ -101,46 +117,111 @@ public final class SimulatedEnvelopes implements Router.Receiver {
       process.require(false, Invariant.JOB_IS_ON_RECORD, request, "does not fit the transport");
       return CompletableFuture.failedFuture(oversized);
     }
-    Consumer<Runnable> back = arrival -> route.back(() -> process.platform.run(arrival));
-    Consumer<byte[]> answer = bytes -> back.accept(() -> complete(reply, call, bytes));
+    CompletableFuture<Envelope> reply = new CompletableFuture<>();
     process.platform.runAfter(
         timeout.toNanos(), () -> reply.completeExceptionally(new TimeoutException()));
-    if (message.kind() == Kind.READ) {
-      watchRead(peer, message.term(), reply);
-    }
-    if (message.kind() == Kind.READ && readsToLose > 0) {
-      readsToLose--;
+    if (RunningJobsCodec.isQuestion(request)) {
+      send(call, route, reply, watchQuestion(peer, reply));
       return reply;
     }
+    RecordMessage message = decode(request);
+    checkIsNeeded(peer, message);
+    checkReadIsFinal(message);
+    watchRecords(peer, message, reply);
+    if (message.kind() == Kind.READ && readsToLose > 0) {
+      readsToLose--;
+    } else {
+      send(call, route, reply, callee -> onRecordsArrived(callee, message, call));
+    }
+    return reply;
+  }
+
+  /** {@code onArrival} runs in the called process, just before that process gets the envelope. */
+  private void send(
+      Calls.Call<Envelope> call,
+      Route route,
+      CompletableFuture<Envelope> reply,
+      Consumer<JobProcess> onArrival) {
+    Consumer<Runnable> back = arrival -> route.back(() -> process.platform.run(arrival));
+    Consumer<byte[]> answer = bytes -> back.accept(() -> complete(reply, call, bytes));
+    Consumer<JobProcess> deliver =
+        onArrival.andThen(callee -> callee.envelopes().receive(call.request(), answer));
     route.there(
         () -> {
           Optional<JobProcess> callee = route.callee();
-          if (callee.isPresent()) {
-            callee.get().platform.run(() -> deliver(callee.get(), message, call, answer));
-          } else if (route.refuses()) {
+          if (callee.isPresent() && !callee.get().envelopes().isRefusing) {
+            callee.get().platform.run(() -> deliver.accept(callee.get()));
+          } else if (callee.isPresent() || route.refuses()) {
             back.accept(
                 () -> reply.completeExceptionally(new ConnectException("Connection refused")));
           }
         });
-    return reply;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // The callback only counts.
-  private void watchRead(String peer, long term, CompletableFuture<Envelope> reply) {
+  /** Returns what to do when the question arrives, which may be never or several times. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback only takes notes.
+  private Consumer<JobProcess> watchQuestion(String peer, CompletableFuture<Envelope> reply) {
+    long askedAt = process.now();
+    List<Predicate<String>> underWay = new ArrayList<>();
+    process.contacts.onAsked(peer);
     reply.whenComplete(
-        (answer, failure) -> process.memory.onReadEnded(term, peer, failure == null));
+        (answer, failure) -> {
+          Result result =
+              switch (failure) {
+                case TimeoutException ignored -> Result.TIMED_OUT;
+                case ConnectException ignored -> Result.REFUSED;
+                case null, default -> Result.ANSWERED;
+              };
+          Predicate<String> mayRun = underWay.stream().reduce(name -> false, Predicate::or);
+          process.contacts.onEnded(peer, new Question(askedAt, process.now(), result, mayRun));
+        });
+    return callee -> underWay.add(callee.jobsUnderWay());
   }
 
-  private void deliver(
-      JobProcess callee,
-      RecordMessage message,
-      Calls.Call<Envelope> call,
-      Consumer<byte[]> answer) {
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback only takes notes.
+  private void watchRecords(String peer, RecordMessage request, CompletableFuture<Envelope> reply) {
+    if (request.kind() == Kind.READ) {
+      reply.whenComplete(
+          (answer, failure) -> {
+            process.memory.onReadEnded(request.term(), peer, failure == null);
+            if (failure == null) {
+              process.copies.onReadAnswered(decode(answer));
+            }
+          });
+    } else if (request.kind() == Kind.APPEND) {
+      process.copies.onAppendSent(request);
+    }
+    process.history.timeline.after(
+        PROMPT_NANOS,
+        () -> {
+          if (reply.state() != Future.State.SUCCESS
+              || (request.kind() == Kind.APPEND && !isAccepted(reply.resultNow()))) {
+            delayedAt.put(peer, process.now());
+          }
+        });
+  }
+
+  private static boolean isAccepted(Envelope replyToAppend) {
+    return decode(replyToAppend).kind() == Kind.APPENDED;
+  }
+
+  /** Whether a majority of the voters has lately taken this leader's records without a delay. */
+  boolean hasPromptMajority() {
+    return process
+        .members()
+        .isQuorum(
+            process.members().members().stream()
+                .map(ConfigurationMember::id)
+                .filter(id -> process.now() - delayedAt.getOrDefault(id, 0L) > RETRY_NANOS)
+                .collect(Collectors.toSet()));
+  }
+
+  private void onRecordsArrived(
+      JobProcess callee, RecordMessage message, Calls.Call<Envelope> call) {
     if (message.kind() == Kind.READ) {
       process.memory.onReadArrived(message.term(), callee);
     }
     callee.envelopes().received.add(new Arrival(process.now(), call.request()));
-    callee.envelopes().receive(call.request(), answer);
   }
 
   /**
@@ -176,7 +257,25 @@ public final class SimulatedEnvelopes implements Router.Receiver {
 
   @Override
   public CompletableFuture<Envelope> onEnvelope(Envelope request, RequestHandler.Origin origin) {
-    return isDeaf ? new CompletableFuture<>() : process.handler().exchange(request, origin);
+    if (isDeaf) {
+      return new CompletableFuture<>();
+    }
+    CompletableFuture<Envelope> reply = process.handler().exchange(request, origin);
+    if (RunningJobsCodec.isQuestion(request)) {
+      // Only the network or a pause may cause silence, because silence excuses an overlap.
+      process.require(
+          reply.state() == Future.State.SUCCESS,
+          Invariant.JOB_DOES_NOT_OVERLAP,
+          "the question of " + request.sender(),
+          "is not answered");
+      return reply;
+    }
+    return reply.whenComplete(
+        (answer, failure) -> {
+          if (failure == null && isAccepted(answer)) {
+            process.copies.onReceived(decode(request).records());
+          }
+        });
   }
 
   @Override

@@ -1,0 +1,94 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.jobs;
+
+import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The leaders that one process has followed, and what the simulated network has done with its
+ * questions to them. Names that end in {@code At} are true times.
+ */
+final class FormerLeaderContacts {
+
+  /** The time in which the process has followed one leader. */
+  static final class Followed {
+    final String id;
+    final long fromAt;
+    long untilAt = NEVER;
+
+    /** When the transport reported that the leader's address had refused a connection. */
+    long refusedAt = NEVER;
+
+    Followed(String id, long fromAt) {
+      this.id = id;
+      this.fromAt = fromAt;
+    }
+  }
+
+  enum Result {
+    ANSWERED,
+    REFUSED,
+    TIMED_OUT
+  }
+
+  /**
+   * @param mayRun which jobs the asked process really had under way when the question arrived,
+   *     whatever its answer says
+   */
+  record Question(long askedAt, long endedAt, Result result, Predicate<String> mayRun) {}
+
+  private final JobProcess process;
+  private final Map<Long, Followed> byTerm = new HashMap<>();
+  private final Map<String, List<Question>> ended = new HashMap<>();
+  private final Map<String, Long> lastAskedAt = new HashMap<>();
+  private Optional<Followed> current = Optional.empty();
+
+  FormerLeaderContacts(JobProcess process) {
+    this.process = process;
+  }
+
+  /** Called for each view. {@code leader} is empty unless another member leads. */
+  void onView(long term, Optional<String> leader) {
+    current.ifPresent(followed -> followed.untilAt = process.now());
+    current = leader.map(id -> byTerm.computeIfAbsent(term, any -> new Followed(id, process.now())));
+    current.ifPresent(followed -> followed.untilAt = NEVER);
+  }
+
+  void onRefusalReported(String id) {
+    byTerm.values().stream()
+        .filter(followed -> followed.id.equals(id) && followed.refusedAt == NEVER)
+        .forEach(followed -> followed.refusedAt = process.now());
+  }
+
+  void onAsked(String id) {
+    lastAskedAt.put(id, process.now());
+  }
+
+  void onEnded(String id, Question question) {
+    ended.computeIfAbsent(id, absent -> new ArrayList<>()).add(question);
+  }
+
+  Optional<Followed> leaderOf(long term) {
+    return Optional.ofNullable(byTerm.get(term));
+  }
+
+  long lastAskedAt(String id) {
+    return lastAskedAt.getOrDefault(id, 0L);
+  }
+
+  /** The questions of one leadership that have ended, in the order of their ends. */
+  List<Question> questions(String id, JobTenure tenure) {
+    return ended.getOrDefault(id, List.of()).stream()
+        .filter(question -> question.askedAt() >= tenure.gainedAt)
+        .toList();
+  }
+}

@@ -1,0 +1,197 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.jobs;
+
+import static io.github.election4j.core.testkit.Nanos.SECOND;
+import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
+
+import io.github.election4j.core.records.JobRecord;
+import io.github.election4j.simulation.jobs.FormerLeaderContacts.Followed;
+import io.github.election4j.simulation.jobs.FormerLeaderContacts.Question;
+import io.github.election4j.simulation.jobs.FormerLeaderContacts.Result;
+import io.github.election4j.simulation.jobs.JobPlan.Job;
+import io.github.election4j.simulation.jobs.JobProcess.JobThread;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Computes when the wait of one job for the run in its record ends, from the facts up to now. A
+ * limit has an earliest and a latest time, which differ if the clocks were set during the
+ * leadership. Names that end in {@code At} are true times, and ticks are wall times.
+ */
+final class OldRunWait {
+
+  enum End {
+    OLD_RUN_ENDED,
+    REFUSAL,
+    SILENCE,
+    HALF_OF_WINDOW,
+    STUCK
+  }
+
+  /** The timeout of a question, and the longest time from one question to the next. */
+  private static final long QUESTION_NANOS = SECOND;
+
+  private static final long MAX_SILENCE_NANOS = 15 * SECOND;
+  private static final long MIN_STUCK_NANOS = 20 * SECOND;
+  private static final int STUCK_FACTOR = 5;
+
+  private final JobProcess process;
+  private final JobTenure tenure;
+  private final Job job;
+  private final JobRecord record;
+  private final Followed leader;
+  private final List<Question> questions;
+
+  /** From when the job could start here if it had no old run, and if a tick were due. */
+  private final long readyAt;
+
+  /** The leader's wall time minus the true time, under each setting of its clock since the gain. */
+  private final LongSummaryStatistics offsets;
+
+  OldRunWait(JobTenure tenure, Job job, JobRecord record, Followed leader, long readyAt) {
+    this.tenure = tenure;
+    this.job = job;
+    this.record = record;
+    this.leader = leader;
+    this.readyAt = readyAt;
+    process = tenure.process;
+    questions = process.contacts.questions(leader.id, tenure);
+    offsets =
+        process
+            .history
+            .offsetsSince(tenure.gainedAt)
+            .map(nanos -> nanos + process.skewNanos())
+            .summaryStatistics();
+  }
+
+  /** When the job became due, or will, under the present setting of the clock. */
+  long dueAt() {
+    return dueAt(process.wallNanos() - process.now());
+  }
+
+  private long dueAt(long offsetNanos) {
+    return job.hasTicks() ? Math.max(readyAt, waitingTick() - offsetNanos) : readyAt;
+  }
+
+  /** From when the job has been due under every setting of the clock. */
+  long certainlyDueAt() {
+    return dueAt(offsets.getMin());
+  }
+
+  /** Returns the first limit that allows the job to start by now. */
+  Optional<End> reachedLimit() {
+    // The leader may rely on the last question before the job became due.
+    long dueAt = dueAt(offsets.getMax());
+    long sinceAt =
+        questions.stream().mapToLong(Question::endedAt).filter(at -> at < dueAt).max().orElse(0);
+    return ends(sinceAt, offsets.getMax()).entrySet().stream()
+        .filter(end -> end.getValue() <= process.now())
+        .min(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey);
+  }
+
+  /**
+   * When the wait is over at the latest. A leader that waits must ask at least once a second, and
+   * each question ends within a second. It thus notices the end of the run, a refusal or enough
+   * silence in time, and a leader that has stopped asking may not wait.
+   */
+  long deadline() {
+    long dueAt = dueAt();
+    long unaskedAt = Math.max(dueAt, process.contacts.lastAskedAt(leader.id)) + QUESTION_NANOS;
+    long endAt = ends(dueAt, offsets.getMin()).values().stream().reduce(unaskedAt, Math::min);
+    return Math.max(dueAt, endAt);
+  }
+
+  /** The time of each end, from the questions that have ended since {@code sinceAt}. */
+  private Map<End, Long> ends(long sinceAt, long offsetNanos) {
+    Map<End, Long> ends = new EnumMap<>(End.class);
+    long answeredAt = tenure.gainedAt;
+    for (Question question : questions) {
+      long at = question.endedAt();
+      if (at >= sinceAt) {
+        endBy(question, at - answeredAt).ifPresent(end -> ends.putIfAbsent(end, at));
+      }
+      answeredAt = question.result() == Result.TIMED_OUT ? answeredAt : at;
+    }
+    if (leader.refusedAt <= dueAt()) {
+      ends.put(End.REFUSAL, leader.refusedAt);
+    }
+    ends.put(End.STUCK, stuckAt(offsetNanos));
+    if (job.windowNanos() > 0) {
+      long tickAt = waitingTick() - offsetNanos;
+      long waitingAt = Math.max(tickAt, tenure.gainedAt);
+      ends.put(End.HALF_OF_WINDOW, waitingAt + (tickAt + job.windowNanos() - waitingAt) / 2);
+    }
+    return ends;
+  }
+
+  /** Only a timeout shows silence, so a leader that does not ask never finds a member silent. */
+  private Optional<End> endBy(Question question, long silentNanos) {
+    return switch (question.result()) {
+      case ANSWERED ->
+          Optional.of(End.OLD_RUN_ENDED).filter(end -> !question.mayRun().test(job.name()));
+      case REFUSED -> Optional.of(End.REFUSAL);
+      case TIMED_OUT ->
+          Optional.of(End.SILENCE)
+              .filter(end -> silentNanos > Math.min(job.periodNanos(), MAX_SILENCE_NANOS));
+    };
+  }
+
+  private long stuckAt(long offsetNanos) {
+    // The leader can only compare the former leader's clock with its own.
+    long beganAt = JobPlan.nanosOf(record.start().orElseThrow().startTime()) - offsetNanos;
+    long stuckNanos = Math.max(job.periodNanos(), STUCK_FACTOR * knownDurationNanos());
+    return Math.max(
+        Math.min(beganAt, tenure.gainedAt) + stuckNanos, tenure.gainedAt + MIN_STUCK_NANOS);
+  }
+
+  /** The true duration of the record's last success, or of a longer run of this registration. */
+  private long knownDurationNanos() {
+    long successWall = record.lastSuccess().map(JobPlan::nanosOf).orElse(NEVER);
+    long registeredAt = process.possessionOf(job).fromAt;
+    return Stream.concat(
+            process
+                .history
+                .runsNamed(job.name())
+                .filter(run -> run.hasSucceeded && run.endedWallNanos == successWall),
+            process.runsOf(job).stream()
+                .filter(run -> run.hasFinished() && run.endedAt >= registeredAt))
+        .mapToLong(JobThread::durationNanos)
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * The oldest tick that the next run stands for. That is the open tick if it is repeated. A job
+   * that is ready when its leader first plans it begins with the latest tick before the gain.
+   */
+  private long waitingTick() {
+    JobPlan.Ticks ticks = job.ticks();
+    long registeredAt = process.possessionOf(job).fromAt;
+    long next = ticks.latest(JobPlan.nanosOf(record.plan().covered())) + ticks.periodNanos();
+    long readAt = Math.max(tenure.gainedAt, process.copies.readEndedAt(tenure.term));
+    long ownRunEndedAt = process.lastRunOf(job).map(run -> run.endedAt).orElse(0L);
+    long plannedAt = Math.max(readAt, Math.max(registeredAt, ownRunEndedAt));
+    long oldest =
+        record
+            .plan()
+            .open()
+            .filter(open -> job.windowNanos() > 0 && next > wallOf(plannedAt))
+            .map(JobPlan::nanosOf)
+            .orElse(next);
+    long atGain = ticks.latest(wallOf(Math.max(tenure.gainedAt, registeredAt)));
+    return readyAt <= readAt && atGain <= process.wallNanos() ? Math.max(oldest, atGain) : oldest;
+  }
+
+  /** Under the setting of the clock at the gain. */
+  private long wallOf(long at) {
+    return tenure.gainedWallNanos + (Math.min(at, process.now()) - tenure.gainedAt);
+  }
+}
