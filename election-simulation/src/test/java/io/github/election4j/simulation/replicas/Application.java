@@ -89,6 +89,19 @@ public final class Application {
     leader().ifPresent(pod -> pod.lose(true, listedNanos));
   }
 
+  /**
+   * The leader's machine freezes, and a new pod replaces the leader's. The old process wakes up, and
+   * is killed after {@code aliveNanos}.
+   */
+  public void unlistPausedLeader(long pauseNanos, long listedNanos, long aliveNanos) {
+    leader()
+        .ifPresent(
+            pod -> {
+              pod.process().orElseThrow().pauseFor(pauseNanos);
+              pod.deleteByForce(listedNanos, aliveNanos);
+            });
+  }
+
   public void crashAny(long downNanos) {
     anyPod().crash(downNanos);
   }

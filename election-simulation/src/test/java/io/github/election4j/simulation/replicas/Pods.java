@@ -164,6 +164,19 @@ public final class Pods {
       timeline.after(listedNanos, this::remove);
     }
 
+    /** Removes the pod from the list before its process ends. The address stays taken so long. */
+    void deleteByForce(long listedNanos, long aliveNanos) {
+      hosts.trace(id, "is deleted by force");
+      terminating = true;
+      timeline.after(listedNanos, this::unlist);
+      timeline.after(
+          aliveNanos,
+          () -> {
+            kill(false);
+            site.addresses().release(host);
+          });
+    }
+
     /** Sends SIGTERM now. A process that has not ended after {@code graceNanos} is lost. */
     void terminate(long graceNanos, long listedNanos) {
       hosts.trace(id, "closes");
@@ -195,13 +208,18 @@ public final class Pods {
 
     private void remove() {
       kill(false);
-      if (pods.remove(this)) {
-        hosts.trace(id, "is removed");
+      if (pods.contains(this)) {
         site.addresses().release(host);
-        publish();
-        if (plan.listsPods()) {
-          list.records.onEnded(record);
-        }
+        unlist();
+      }
+    }
+
+    private void unlist() {
+      pods.remove(this);
+      hosts.trace(id, "is removed");
+      publish();
+      if (plan.listsPods()) {
+        list.records.onEnded(record);
       }
     }
   }

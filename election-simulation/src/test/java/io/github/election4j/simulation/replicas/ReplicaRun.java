@@ -186,7 +186,12 @@ public final class ReplicaRun implements Run, ReplicaHosts {
   }
 
   Optional<SimulatedReplica> processAt(Member address) {
-    return processes.get(hostOf(address)).filter(process -> process.isListeningAt(address));
+    return latestProcessAt(address).filter(process -> process.isListeningAt(address));
+  }
+
+  /** The process may have ended. */
+  Optional<SimulatedReplica> latestProcessAt(Member address) {
+    return processes.get(hostOf(address));
   }
 
   /** Runs {@code arrival} when a message has crossed the network, if it does. */
