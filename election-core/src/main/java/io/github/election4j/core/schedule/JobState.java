@@ -118,8 +118,18 @@ public final class JobState {
     return periodAfter(ticks.next().filter(next -> isCall).orElse(run.scheduledTime()));
   }
 
+  /**
+   * Like {@link #periodOf(StartedRun)}, for a run in a record. A run by hand or of another schedule
+   * may have begun just before a tick, which would give it a period of almost zero.
+   */
+  Optional<Duration> periodOf(JobRecord.Start run) {
+    Instant time = run.scheduledTime();
+    boolean isTick = periodAfter(time.minusNanos(1)).equals(Optional.of(Duration.ofNanos(1)));
+    return periodAfter(ticks.next().filter(next -> !isTick).orElse(time));
+  }
+
   /** Returns the fixed delay, or the time from {@code tick} to the next tick, if there is one. */
-  Optional<Duration> periodAfter(Instant tick) {
+  private Optional<Duration> periodAfter(Instant tick) {
     try {
       return schedule
           .delay()

@@ -76,7 +76,7 @@ final class OldRuns {
     if (!leader.running.mayInclude(job.name)) {
       return 0;
     }
-    Optional<Duration> period = job.periodAfter(run.scheduledTime());
+    Optional<Duration> period = job.periodOf(run);
     // A machine that has failed is silent too, and must not delay a job by more than one period.
     long maxSilenceNanos =
         period.filter(time -> time.compareTo(MAX_SILENCE) < 0).orElse(MAX_SILENCE).toNanos();

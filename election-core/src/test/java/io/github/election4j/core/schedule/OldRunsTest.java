@@ -161,6 +161,32 @@ class OldRunsTest extends PlayedTimetable {
   }
 
   @Test
+  @DisplayName("A run by hand just before a tick is awaited as long as the run of a tick")
+  void silenceAfterCall() {
+    add("job", every(60_000), 1);
+    lead();
+    passTo(59_500);
+    runByHand("job", YEAR);
+    passTo(60_000 + GAIN);
+    failOver(Map.of("job", every(60_000)));
+
+    assertStartsAt(60_000 + GAIN + 16_000);
+  }
+
+  @Test
+  @DisplayName("A run of another schedule is awaited for the period of the present schedule")
+  void silenceAfterOtherSchedule() {
+    add("job", every(7_000), 1);
+    lead();
+    passTo(6_000);
+    durations.put("job", YEAR);
+    passTo(7_000 + GAIN);
+    failOver(Map.of("job", every(8_000)));
+
+    assertStartsAt(16_000);
+  }
+
+  @Test
   @DisplayName("An answer restarts the count of silence")
   void answerRestartsSilence() {
     formerLeader = () -> time == GAIN + 10_000 ? running("job") : new Reply.Silent();
