@@ -7,6 +7,7 @@ package io.github.election4j.simulation.jobs;
 import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,21 +36,29 @@ final class FormerLeaderContacts {
   }
 
   enum Result {
+    OPEN,
     ANSWERED,
     REFUSED,
     TIMED_OUT
   }
 
-  /**
-   * @param mayRun which jobs the asked process really had under way when the question arrived,
-   *     whatever its answer says
-   */
-  record Question(long askedAt, long endedAt, Result result, Predicate<String> mayRun) {}
+  /** One question which jobs a member is running. */
+  static final class Question {
+    final long askedAt;
+    long endedAt = NEVER;
+    Result result = Result.OPEN;
+
+    /** The jobs that were really under way when the question arrived, whatever the answer says. */
+    Predicate<String> mayRun = name -> false;
+
+    Question(long askedAt) {
+      this.askedAt = askedAt;
+    }
+  }
 
   private final JobProcess process;
   private final Map<Long, Followed> byTerm = new HashMap<>();
-  private final Map<String, List<Question>> ended = new HashMap<>();
-  private final Map<String, Long> lastAskedAt = new HashMap<>();
+  private final Map<String, List<Question>> questions = new HashMap<>();
   private Optional<Followed> current = Optional.empty();
 
   FormerLeaderContacts(JobProcess process) {
@@ -69,26 +78,21 @@ final class FormerLeaderContacts {
         .forEach(followed -> followed.refusedAt = process.now());
   }
 
-  void onAsked(String id) {
-    lastAskedAt.put(id, process.now());
-  }
-
-  void onEnded(String id, Question question) {
-    ended.computeIfAbsent(id, absent -> new ArrayList<>()).add(question);
+  Question onAsked(String id) {
+    Question question = new Question(process.now());
+    questions.computeIfAbsent(id, absent -> new ArrayList<>()).add(question);
+    return question;
   }
 
   Optional<Followed> leaderOf(long term) {
     return Optional.ofNullable(byTerm.get(term));
   }
 
-  long lastAskedAt(String id) {
-    return lastAskedAt.getOrDefault(id, 0L);
-  }
-
-  /** The questions of one leadership that have ended, in the order of their ends. */
+  /** The questions of one leadership, in the order of their ends. */
   List<Question> questions(String id, JobTenure tenure) {
-    return ended.getOrDefault(id, List.of()).stream()
-        .filter(question -> question.askedAt() >= tenure.gainedAt)
+    return questions.getOrDefault(id, List.of()).stream()
+        .filter(question -> question.askedAt >= tenure.gainedAt)
+        .sorted(Comparator.comparingLong(question -> question.endedAt))
         .toList();
   }
 }

@@ -15,6 +15,7 @@ import io.github.election4j.simulation.jobs.FormerLeaderContacts.Followed;
 import io.github.election4j.simulation.jobs.JobPlan.Job;
 import io.github.election4j.simulation.jobs.JobProcess.JobThread;
 import io.github.election4j.simulation.jobs.RecordCopies.Copy;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -78,7 +79,7 @@ final class OldRunPromise {
     if (!process.copies.hasHeardOf(old)) {
       return Optional.of(Overlap.RECORD_LAGS).filter(any -> !mustHaveHeardOf(old));
     }
-    Copy copy = process.copies.find(run.job.name()).orElseThrow();
+    Copy copy = process.copies.latest(run.job.name());
     if (!copy.names(old) || mayHaveReplaced(copy, run.job)) {
       return Optional.of(Overlap.RECORD_REPLACED);
     }
@@ -139,17 +140,20 @@ final class OldRunPromise {
 
   /** Returns the wait of a job that is due and has an old run. Any other job must not wait. */
   Optional<OldRunWait> findWait(Job job, JobTenure tenure, long idleAt) {
-    return process
-        .copies
-        .find(job.name())
+    // A poller can begin to wait during the read, and its record is looked at again after the read.
+    boolean isReading = process.copies.readEndedAt(tenure.term) == NEVER;
+    long sinceAt = isReading ? Math.max(idleAt, tenure.gainedAt) : NEVER;
+    return process.copies.heldSince(job.name(), sinceAt).stream()
         .filter(copy -> hasUnknownEnd(copy.record()) && !hasReplaced(copy, job))
         .flatMap(
             copy ->
                 copy.record()
                     .start()
                     .flatMap(run -> process.contacts.leaderOf(run.term()))
-                    .map(leader -> newWait(job, tenure, copy, leader, idleAt)))
-        .filter(wait -> wait.dueAt() <= process.now());
+                    .map(leader -> newWait(job, tenure, copy, leader, idleAt))
+                    .stream())
+        .filter(wait -> wait.dueAt() <= process.now())
+        .max(Comparator.comparingLong(OldRunWait::deadline));
   }
 
   private static boolean hasUnknownEnd(JobRecord record) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -90,8 +91,10 @@ final class OldRunWait {
     // The leader may rely on the last question before the job became due.
     long dueAt = dueAt(offsets.getMax());
     long sinceAt =
-        questions.stream().mapToLong(Question::endedAt).filter(at -> at < dueAt).max().orElse(0);
-    return ends(sinceAt, offsets.getMax()).entrySet().stream()
+        questions.stream().mapToLong(this::seenAt).filter(at -> at < dueAt).max().orElse(0);
+    // A leader that wakes up may find a question overdue before it gets the answer or the timeout.
+    Predicate<Question> isOverdue = each -> seenAt(each) - each.askedAt >= QUESTION_NANOS;
+    return ends(sinceAt, offsets.getMax(), isOverdue).entrySet().stream()
         .filter(end -> end.getValue() <= process.now())
         .min(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey);
@@ -104,21 +107,37 @@ final class OldRunWait {
    */
   long deadline() {
     long dueAt = dueAt();
-    long unaskedAt = Math.max(dueAt, process.contacts.lastAskedAt(leader.id)) + QUESTION_NANOS;
-    long endAt = ends(dueAt, offsets.getMin()).values().stream().reduce(unaskedAt, Math::min);
+    long askedAt = questions.stream().mapToLong(each -> each.askedAt).reduce(dueAt, Math::max);
+    long endAt =
+        ends(dueAt, offsets.getMin(), each -> each.result == Result.TIMED_OUT).values().stream()
+            .reduce(askedAt + QUESTION_NANOS, Math::min);
     return Math.max(dueAt, endAt);
   }
 
-  /** The time of each end, from the questions that have ended since {@code sinceAt}. */
-  private Map<End, Long> ends(long sinceAt, long offsetNanos) {
+  private long seenAt(Question question) {
+    return Math.min(question.endedAt, process.now());
+  }
+
+  /**
+   * The time of each end, from the questions that have ended since {@code sinceAt}. Only an
+   * unanswered question shows silence, so a leader that does not ask never finds a member silent.
+   */
+  private Map<End, Long> ends(long sinceAt, long offsetNanos, Predicate<Question> isUnanswered) {
     Map<End, Long> ends = new EnumMap<>(End.class);
+    long maxSilenceNanos = Math.min(job.periodNanos(), MAX_SILENCE_NANOS);
     long answeredAt = tenure.gainedAt;
     for (Question question : questions) {
-      long at = question.endedAt();
+      long at = seenAt(question);
       if (at >= sinceAt) {
-        endBy(question, at - answeredAt).ifPresent(end -> ends.putIfAbsent(end, at));
+        if (question.result == Result.REFUSED) {
+          ends.putIfAbsent(End.REFUSAL, at);
+        } else if (question.result == Result.ANSWERED && !question.mayRun.test(job.name())) {
+          ends.putIfAbsent(End.OLD_RUN_ENDED, at);
+        } else if (isUnanswered.test(question) && at - answeredAt > maxSilenceNanos) {
+          ends.putIfAbsent(End.SILENCE, at);
+        }
       }
-      answeredAt = question.result() == Result.TIMED_OUT ? answeredAt : at;
+      answeredAt = question.result == Result.ANSWERED ? at : answeredAt;
     }
     if (leader.refusedAt <= dueAt()) {
       ends.put(End.REFUSAL, leader.refusedAt);
@@ -130,18 +149,6 @@ final class OldRunWait {
       ends.put(End.HALF_OF_WINDOW, waitingAt + (tickAt + job.windowNanos() - waitingAt) / 2);
     }
     return ends;
-  }
-
-  /** Only a timeout shows silence, so a leader that does not ask never finds a member silent. */
-  private Optional<End> endBy(Question question, long silentNanos) {
-    return switch (question.result()) {
-      case ANSWERED ->
-          Optional.of(End.OLD_RUN_ENDED).filter(end -> !question.mayRun().test(job.name()));
-      case REFUSED -> Optional.of(End.REFUSAL);
-      case TIMED_OUT ->
-          Optional.of(End.SILENCE)
-              .filter(end -> silentNanos > Math.min(job.periodNanos(), MAX_SILENCE_NANOS));
-    };
   }
 
   private long stuckAt(long offsetNanos) {

@@ -12,6 +12,7 @@ import io.github.election4j.core.records.RecordFile;
 import io.github.election4j.core.records.RecordMessage;
 import io.github.election4j.simulation.jobs.JobProcess.JobThread;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,7 +57,10 @@ final class RecordCopies {
       Comparator.comparingLong(Version::term).thenComparingLong(Version::sequence);
 
   private final JobProcess process;
-  private final Map<String, Copy> copies = new HashMap<>();
+
+  /** By the name of the job, from the first copy to the present one. */
+  private final Map<String, List<Copy>> copies = new HashMap<>();
+
   private final Map<String, Version> versions = new HashMap<>();
   private final Set<RunKey> reported = new HashSet<>();
 
@@ -95,7 +99,7 @@ final class RecordCopies {
     for (JobRecord record : records) {
       RunKey.in(record).ifPresent(reported::add);
       if (advanceVersion(record)) {
-        copies.put(record.name(), new Copy(record, process.now()));
+        copiesOf(record.name()).add(new Copy(record, process.now()));
       }
     }
   }
@@ -103,12 +107,17 @@ final class RecordCopies {
   void onAppendSent(RecordMessage append) {
     readEndedAt.putIfAbsent(append.term(), process.now());
     for (JobRecord record : append.records()) {
-      if (advanceVersion(record)) {
-        find(record.name())
-            .filter(copy -> RunKey.in(copy.record()).equals(RunKey.in(record)))
-            .ifPresent(copy -> copies.put(record.name(), new Copy(record, copy.receivedAt())));
+      List<Copy> own = copiesOf(record.name());
+      if (advanceVersion(record)
+          && !own.isEmpty()
+          && RunKey.in(own.getLast().record()).equals(RunKey.in(record))) {
+        own.add(new Copy(record, own.removeLast().receivedAt()));
       }
     }
+  }
+
+  private List<Copy> copiesOf(String job) {
+    return copies.computeIfAbsent(job, absent -> new ArrayList<>());
   }
 
   /** Returns whether {@code record} is the latest of its job so far. */
@@ -121,8 +130,19 @@ final class RecordCopies {
     return isLater;
   }
 
-  Optional<Copy> find(String job) {
-    return Optional.ofNullable(copies.get(job));
+  /** The job must have a copy. */
+  Copy latest(String job) {
+    return copiesOf(job).getLast();
+  }
+
+  /** The present copy of a job's record, and the copies that were replaced since a time. */
+  List<Copy> heldSince(String job, long at) {
+    List<Copy> all = copiesOf(job);
+    int first = Math.max(0, all.size() - 1);
+    while (first > 0 && all.get(first).receivedAt() >= at) {
+      first--;
+    }
+    return all.subList(first, all.size());
   }
 
   /** Whether any record that names this run has reached the process. */

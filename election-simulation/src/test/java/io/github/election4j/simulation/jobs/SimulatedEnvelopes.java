@@ -38,7 +38,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -161,21 +160,18 @@ public final class SimulatedEnvelopes implements Router.Receiver {
   /** Returns what to do when the question arrives, which may be never or several times. */
   @SuppressWarnings("FutureReturnValueIgnored") // The callback only takes notes.
   private Consumer<JobProcess> watchQuestion(String peer, CompletableFuture<Envelope> reply) {
-    long askedAt = process.now();
-    List<Predicate<String>> underWay = new ArrayList<>();
-    process.contacts.onAsked(peer);
+    Question question = process.contacts.onAsked(peer);
     reply.whenComplete(
         (answer, failure) -> {
-          Result result =
+          question.endedAt = process.now();
+          question.result =
               switch (failure) {
                 case TimeoutException ignored -> Result.TIMED_OUT;
                 case ConnectException ignored -> Result.REFUSED;
                 case null, default -> Result.ANSWERED;
               };
-          Predicate<String> mayRun = underWay.stream().reduce(name -> false, Predicate::or);
-          process.contacts.onEnded(peer, new Question(askedAt, process.now(), result, mayRun));
         });
-    return callee -> underWay.add(callee.jobsUnderWay());
+    return callee -> question.mayRun = question.mayRun.or(callee.jobsUnderWay());
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The callback only takes notes.

@@ -14,5 +14,10 @@
  *
  * <p>{@code TickPromise} checks that a tick starts at most once and is not lost without a warning.
  * {@code Excuses} has the only exceptions, which the manual lists. Each rule has a planted fault.
+ *
+ * <p>{@code OldRunPromise} checks that no job starts while a former leader is still running it,
+ * except within the manual's limits. {@code OldRunWait} computes those limits from what the
+ * simulated network has delivered, refused or lost. A job that has waited must start as soon as a
+ * limit is reached, and a job without an old run must not wait at all.
  */
 package io.github.election4j.simulation.jobs;
