@@ -47,8 +47,8 @@ final class OldRuns {
   private final RunLog log;
   private final long gainedNanos;
 
-  /** By the term in which the member led. */
-  private final Map<Long, FormerLeader> asked = new LinkedHashMap<>();
+  /** By the member's id, because an answer covers the runs of all terms in which it has led. */
+  private final Map<String, FormerLeader> asked = new LinkedHashMap<>();
 
   OldRuns(FormerLeaders leaders, RunLog log, long gainedNanos) {
     this.leaders = leaders;
@@ -72,7 +72,7 @@ final class OldRuns {
     }
     Start run = oldRun.get();
     FormerLeader leader =
-        asked.computeIfAbsent(run.term(), term -> new FormerLeader(term, run.memberId()));
+        asked.computeIfAbsent(run.memberId(), id -> new FormerLeader(run.term(), id));
     if (!leader.running.mayInclude(job.name)) {
       return 0;
     }

@@ -54,6 +54,8 @@ final class FollowedLeaders implements FormerLeaders {
 
   private void add(long term, Member leader) {
     latestTerm = term;
+    // OldRuns asks a member once for all its terms, so each term needs the latest address.
+    byTerm.replaceAll((earlier, known) -> known.id().equals(leader.id()) ? leader : known);
     byTerm.putLast(term, leader);
     if (byTerm.size() > MAX_TERMS) {
       byTerm.pollFirstEntry();

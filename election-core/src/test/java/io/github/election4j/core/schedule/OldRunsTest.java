@@ -198,6 +198,20 @@ class OldRunsTest extends PlayedTimetable {
   }
 
   @Test
+  @DisplayName("An answer restarts the count of silence for the runs of all terms of that member")
+  void answerCountsForAllTerms() {
+    Schedule late = delayed(HOUR).withInitialDelay(Duration.ofSeconds(20));
+    failOverDuringRun(delayed(HOUR), GAIN);
+    add("other", delayed(HOUR), YEAR);
+    passTo(2 * GAIN);
+    formerLeader = () -> time < 20_000 ? running("job", "other") : new Reply.Silent();
+    failOver(Map.of("job", late, "other", delayed(HOUR)));
+    passTo(30_000);
+
+    assertEquals(List.of(), starts("job"));
+  }
+
+  @Test
   @DisplayName("A job that becomes due long after the failover waits for one question")
   void dueLate() {
     add("job", delayed(HOUR), YEAR);

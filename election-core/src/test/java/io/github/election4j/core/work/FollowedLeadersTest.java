@@ -90,6 +90,17 @@ class FollowedLeadersTest {
   }
 
   @Test
+  @DisplayName("A member that has led at two addresses is asked at the later one")
+  void latestAddress() {
+    Member moved = Member.of("b", "b:2");
+    follow(1, "b", A, B);
+    follow(2, "b", A, moved);
+    leaders.ask(1, reply -> {});
+
+    assertEquals(List.of(moved), called);
+  }
+
+  @Test
   @DisplayName("Names that exceed the limit are left out, so that any job may be running")
   void incomplete() {
     List<String> names = List.of("ab", "\u00e4");
