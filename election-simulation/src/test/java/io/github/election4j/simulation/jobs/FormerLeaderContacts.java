@@ -68,7 +68,8 @@ final class FormerLeaderContacts {
   /** Called for each view. {@code leader} is empty unless another member leads. */
   void onView(long term, Optional<String> leader) {
     current.ifPresent(followed -> followed.untilAt = process.now());
-    current = leader.map(id -> byTerm.computeIfAbsent(term, any -> new Followed(id, process.now())));
+    current =
+        leader.map(id -> byTerm.computeIfAbsent(term, any -> new Followed(id, process.now())));
     current.ifPresent(followed -> followed.untilAt = NEVER);
   }
 

@@ -21,8 +21,9 @@ import java.util.Optional;
 /**
  * Checks for one process that no job starts while a former leader is still running it, except
  * within the limits that the manual states. Each limit is computed from the simulator's facts:
- * {@link RecordCopies}, {@link FormerLeaderContacts} and the true runs. {@link JobTimes} checks that
- * the job starts when its {@link OldRunWait} is over. Names that end in {@code At} are true times.
+ * {@link RecordCopies}, {@link FormerLeaderContacts} and the true runs. {@link JobTimes} checks
+ * that the job starts when its {@link OldRunWait} is over. Names that end in {@code At} are true
+ * times.
  */
 final class OldRunPromise {
 
@@ -119,7 +120,10 @@ final class OldRunPromise {
 
   /** Whether a run of this process belongs to a leadership that has lasted beyond the copy. */
   private boolean mayHaveReplaced(Copy copy, Job job) {
-    return process.lastRunOf(job).filter(own -> own.tenure.endedAt >= copy.receivedAt()).isPresent();
+    return process
+        .lastRunOf(job)
+        .filter(own -> own.tenure.endedAt >= copy.receivedAt())
+        .isPresent();
   }
 
   /** A leader records its runs when it has ended its read. */
@@ -147,7 +151,8 @@ final class OldRunPromise {
         .filter(copy -> hasUnknownEnd(copy.record()) && !hasReplaced(copy, job))
         .flatMap(
             copy ->
-                copy.record()
+                copy
+                    .record()
                     .start()
                     .flatMap(run -> process.contacts.leaderOf(run.term()))
                     .map(leader -> newWait(job, tenure, copy, leader, idleAt))

@@ -88,13 +88,9 @@ final class OldRunWait {
 
   /** Returns the first limit that allows the job to start by now. */
   Optional<End> reachedLimit() {
-    // The leader may rely on the last question before the job became due.
-    long dueAt = dueAt(offsets.getMax());
-    long sinceAt =
-        questions.stream().mapToLong(this::seenAt).filter(at -> at < dueAt).max().orElse(0);
     // A leader that wakes up may find a question overdue before it gets the answer or the timeout.
     Predicate<Question> isOverdue = each -> seenAt(each) - each.askedAt >= QUESTION_NANOS;
-    return ends(sinceAt, offsets.getMax(), isOverdue).entrySet().stream()
+    return ends(dueAt(offsets.getMax()), offsets.getMax(), isOverdue).entrySet().stream()
         .filter(end -> end.getValue() <= process.now())
         .min(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey);
@@ -119,10 +115,13 @@ final class OldRunWait {
   }
 
   /**
-   * The time of each end, from the questions that have ended since {@code sinceAt}. Only an
-   * unanswered question shows silence, so a leader that does not ask never finds a member silent.
+   * The time of each end. Only an unanswered question shows silence, so a leader that does not ask
+   * never finds a member silent.
    */
-  private Map<End, Long> ends(long sinceAt, long offsetNanos, Predicate<Question> isUnanswered) {
+  private Map<End, Long> ends(long dueAt, long offsetNanos, Predicate<Question> isUnanswered) {
+    // Of the questions that other jobs have caused before this job was due, only the last counts.
+    long sinceAt =
+        questions.stream().mapToLong(this::seenAt).filter(at -> at < dueAt).max().orElse(0);
     Map<End, Long> ends = new EnumMap<>(End.class);
     long maxSilenceNanos = Math.min(job.periodNanos(), MAX_SILENCE_NANOS);
     long answeredAt = tenure.gainedAt;
@@ -139,7 +138,7 @@ final class OldRunWait {
       }
       answeredAt = question.result == Result.ANSWERED ? at : answeredAt;
     }
-    if (leader.refusedAt <= dueAt()) {
+    if (leader.refusedAt <= dueAt) {
       ends.put(End.REFUSAL, leader.refusedAt);
     }
     ends.put(End.STUCK, stuckAt(offsetNanos));

@@ -90,8 +90,8 @@ public final class Application {
   }
 
   /**
-   * The leader's machine freezes, and a new pod replaces the leader's. The old process wakes up, and
-   * is killed after {@code aliveNanos}.
+   * The leader's machine freezes, and a new pod replaces the leader's. The old process wakes up,
+   * and is killed after {@code aliveNanos}.
    */
   public void unlistPausedLeader(long pauseNanos, long listedNanos, long aliveNanos) {
     leader()
