@@ -39,6 +39,7 @@ final class OldRunWait {
   /** The timeout of a question, and the longest time from one question to the next. */
   private static final long QUESTION_NANOS = SECOND;
 
+  private static final long MINUTE = 60 * SECOND;
   private static final long MAX_SILENCE_NANOS = 15 * SECOND;
   private static final long MIN_STUCK_NANOS = 20 * SECOND;
   private static final int STUCK_FACTOR = 5;
@@ -181,7 +182,7 @@ final class OldRunWait {
   private long waitingTick() {
     JobPlan.Ticks ticks = job.ticks();
     long registeredAt = process.possessionOf(job).fromAt;
-    long next = ticks.latest(JobPlan.nanosOf(record.plan().covered())) + ticks.periodNanos();
+    long next = ticks.latest(coveredWall()) + ticks.periodNanos();
     long readAt = Math.max(tenure.gainedAt, process.copies.readEndedAt(tenure.term));
     long ownRunEndedAt = process.lastRunOf(job).map(run -> run.endedAt).orElse(0L);
     long plannedAt = Math.max(readAt, Math.max(registeredAt, ownRunEndedAt));
@@ -194,6 +195,13 @@ final class OldRunWait {
             .orElse(next);
     long atGain = ticks.latest(wallOf(Math.max(tenure.gainedAt, registeredAt)));
     return readyAt <= readAt && atGain <= process.wallNanos() ? Math.max(oldest, atGain) : oldest;
+  }
+
+  /** A leader that finds a record from the future owes the ticks of the whole window again. */
+  private long coveredWall() {
+    long covered = JobPlan.nanosOf(record.plan().covered());
+    long wall = process.wallNanos();
+    return covered > wall + MINUTE ? wall - job.windowNanos() : covered;
   }
 
   /** Under the setting of the clock at the gain. */
