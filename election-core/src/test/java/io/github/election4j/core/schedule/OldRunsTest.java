@@ -161,6 +161,32 @@ class OldRunsTest extends PlayedTimetable {
   }
 
   @Test
+  @DisplayName("A run by hand just before a tick is awaited as long as the run of a tick")
+  void silenceAfterCall() {
+    add("job", every(60_000), 1);
+    lead();
+    passTo(59_500);
+    runByHand("job", YEAR);
+    passTo(60_000 + GAIN);
+    failOver(Map.of("job", every(60_000)));
+
+    assertStartsAt(60_000 + GAIN + 16_000);
+  }
+
+  @Test
+  @DisplayName("A run of another schedule is awaited for the period of the present schedule")
+  void silenceAfterOtherSchedule() {
+    add("job", every(7_000), 1);
+    lead();
+    passTo(6_000);
+    durations.put("job", YEAR);
+    passTo(7_000 + GAIN);
+    failOver(Map.of("job", every(8_000)));
+
+    assertStartsAt(16_000);
+  }
+
+  @Test
   @DisplayName("An answer restarts the count of silence")
   void answerRestartsSilence() {
     formerLeader = () -> time == GAIN + 10_000 ? running("job") : new Reply.Silent();
@@ -169,6 +195,20 @@ class OldRunsTest extends PlayedTimetable {
     long firstUnanswered = questions.getLast();
 
     assertStartsAt(firstUnanswered + 15_000);
+  }
+
+  @Test
+  @DisplayName("An answer restarts the count of silence for the runs of all terms of that member")
+  void answerCountsForAllTerms() {
+    Schedule late = delayed(HOUR).withInitialDelay(Duration.ofSeconds(20));
+    failOverDuringRun(delayed(HOUR), GAIN);
+    add("other", delayed(HOUR), YEAR);
+    passTo(2 * GAIN);
+    formerLeader = () -> time < 20_000 ? running("job", "other") : new Reply.Silent();
+    failOver(Map.of("job", late, "other", delayed(HOUR)));
+    passTo(30_000);
+
+    assertEquals(List.of(), starts("job"));
   }
 
   @Test
