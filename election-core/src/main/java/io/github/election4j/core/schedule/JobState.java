@@ -18,6 +18,9 @@ public final class JobState {
 
   static final long NEVER = Long.MAX_VALUE;
 
+  /** The minimum time that a run must have taken before it is reported as stuck. */
+  public static final long MIN_STUCK_NANOS = Duration.ofSeconds(20).toNanos();
+
   /**
    * A run is reported as stuck only if it has taken this many times as long as the job's longest
    * earlier run.

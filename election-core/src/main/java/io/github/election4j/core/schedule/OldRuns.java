@@ -107,7 +107,7 @@ final class OldRuns {
     Instant began = Collections.min(List.of(run.startTime(), gained));
     Instant stuck =
         Collections.max(
-            List.of(began.plusNanos(stuckAfterNanos), gained.plusNanos(Timetable.MIN_STUCK_NANOS)));
+            List.of(began.plusNanos(stuckAfterNanos), gained.plusNanos(JobState.MIN_STUCK_NANOS)));
     Optional<Duration> window = job.schedule.repeatWindow();
     if (!job.hasTicks() || window.isEmpty()) {
       return stuck;

@@ -60,9 +60,6 @@ public final class Timetable {
   /** How long a new leader waits for its application to register a job that is due. */
   private static final long REGISTRATION_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /** The minimum time that a run must have taken before it is reported as stuck. */
-  public static final long MIN_STUCK_NANOS = Duration.ofSeconds(20).toNanos();
-
   /** Carries out the timetable's decisions. A runner must not call back into the timetable. */
   public interface Runner extends RunLog {
 
@@ -512,7 +509,7 @@ public final class Timetable {
     }
 
     void watch(StartedRun run) {
-      watched.addAt(run, run.started().nanos() + MIN_STUCK_NANOS);
+      watched.addAt(run, run.started().nanos() + JobState.MIN_STUCK_NANOS);
     }
 
     void untrack(StartedRun run) {
