@@ -65,8 +65,7 @@ final class RollbackRule extends RollbackRuleAttribute {
     }
     // A method that has only joined a transaction would mark all of it for rollback, even if the
     // caller handles the exception and then saves the job's progress. If the exception escapes,
-    // this
-    // rule applies to the method that began the transaction.
+    // this rule applies to the method that began the transaction.
     return exception instanceof InterruptedException || !hasJoined() ? LAST_MATCH : NO_MATCH;
   }
 

@@ -99,6 +99,15 @@ record Promises(
     return remaining;
   }
 
+  /** Returns the time until the promise for {@code term} expires; 0 if there is none. */
+  long remainingIn(long term, long nowNanos) {
+    return outstanding.stream()
+        .filter(promise -> promise.term == term)
+        .mapToLong(promise -> Math.max(0, promise.untilNanos - nowNanos))
+        .max()
+        .orElse(0);
+  }
+
   /** The length of the longest promise that may be outstanding; 0 if there is none. */
   long longestOwedNanos(long nowNanos) {
     boolean owedBeforeRestart =
