@@ -14,10 +14,11 @@ import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -162,15 +163,16 @@ class ProcessExitTest {
               .start();
       Election next = cluster.member("b");
       Schedule once = Schedule.every(CENTURY).atLeastOnceWithin(CENTURY);
-      CompletableFuture<Object> before = new CompletableFuture<>();
+      // The next leader does not repeat the run, because the first leader's process still exists.
+      Supplier<Optional<?>> outcome = () -> next.jobs().getFirst().lastOutcome();
       Runnable takeOver =
           () -> {
             next.eligible(true);
-            System.out.println("> " + before.join());
+            Await.until("the run has an outcome", () -> outcome.get().isPresent());
+            System.out.println("> " + outcome.get().orElseThrow());
           };
       Runtime.getRuntime().addShutdownHook(new Thread(takeOver));
-      next.schedule(
-          "exit", once, run -> before.complete(next.jobs().getFirst().lastOutcome().orElseThrow()));
+      next.schedule("exit", once, run -> {});
       cluster.member("a").schedule("exit", once, run -> System.exit(STATUS));
     }
 
