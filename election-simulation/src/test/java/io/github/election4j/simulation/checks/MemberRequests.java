@@ -31,10 +31,24 @@ public final class MemberRequests {
 
   private static final int ERA_BITS = 40;
 
-  /** An accepted request. {@code number} orders the requests of the whole cluster. */
-  private record Request(int number, List<Member> members) {}
+  /**
+   * A request that the leader of {@code term} has accepted. {@code number} orders the requests of
+   * the whole cluster.
+   */
+  private record Request(int number, long term, List<Member> members) {}
 
-  private record Done(Request request, ConfigurationId configuration) {}
+  /** {@code wasCurrent} is false if a later leader had already changed the members. */
+  private record Done(Request request, ConfigurationId configuration, boolean wasCurrent) {
+
+    /**
+     * A new leader holds a request back until the former leader's lease has ended. That request
+     * takes effect after whatever the former leader reports meanwhile, even if it arrived first.
+     */
+    private boolean yieldsTo(Request other) {
+      return other.number() >= request.number()
+          || (wasCurrent && other.term() > configuration.term());
+    }
+  }
 
   /** The requests of one leadership. */
   private static final class Leadership {
@@ -71,6 +85,7 @@ public final class MemberRequests {
   private final Map<ConfigurationId, ConfigurationId> parents = new HashMap<>();
 
   private Optional<Done> latestDone = Optional.empty();
+  private ConfigurationId latestChange = ConfigurationId.NONE;
   private int requests;
 
   public MemberRequests(Roster roster) {
@@ -102,7 +117,7 @@ public final class MemberRequests {
             : new Leadership();
     List<MembersOutcome> outcomes = outcomesOf(step);
     if (step.input() instanceof Input.MembersProposed proposed && !removeRefusal(outcomes)) {
-      leadership.accept(new Request(++requests, proposed.members()));
+      leadership.accept(new Request(++requests, step.before().term(), proposed.members()));
     }
     for (Effect effect : step.effects()) {
       if (effect instanceof Effect.Persist persist && step.leads()) {
@@ -177,7 +192,8 @@ public final class MemberRequests {
     if (outcome == MembersOutcome.DONE) {
       leadership.sinceLastWrite.clear();
       if (latestDone.filter(done -> done.configuration().isNewerThan(inForce.id())).isEmpty()) {
-        latestDone = Optional.of(new Done(open.get(), inForce.id()));
+        boolean isCurrent = !latestChange.isNewerThan(inForce.id());
+        latestDone = Optional.of(new Done(open.get(), inForce.id(), isCurrent));
       }
     }
   }
@@ -187,6 +203,9 @@ public final class MemberRequests {
     if (!next.isNewerThan(change.before().id())
         || parents.putIfAbsent(next, change.before().id()) != null) {
       return;
+    }
+    if (!change.isEmpty() && next.isNewerThan(latestChange)) {
+      latestChange = next;
     }
     List<Request> reasons =
         leadership.sinceLastWrite.stream()
@@ -205,8 +224,7 @@ public final class MemberRequests {
 
   private void requireKept(Done done, int node, MembersChange change, List<Request> reasons) {
     boolean undoes =
-        change.departsFrom(done.request().members())
-            && reasons.stream().noneMatch(request -> request.number() >= done.request().number());
+        change.departsFrom(done.request().members()) && reasons.stream().noneMatch(done::yieldsTo);
     if (undoes || !descendsFrom(done.configuration(), change.after().id())) {
       throw new Violation(
           Invariant.DONE_STAYS_DONE,

@@ -77,7 +77,9 @@ class SimulationTest {
         // Repeated heartbeats renew a lease while the step that ends it is paused.
         "203200353",
         // A successor has seen a later term than the one that is handed over.
-        "77000178"
+        "77000178",
+        // A cut-off leader confirms its members while the next leader holds back another request.
+        "1799161156678128::CUT_OFF_LEADER+RIVAL_MEMBERS"
       })
   @DisplayName("A simulated cluster violates no invariant in runs that reach rare states")
   void rareStates(String id) {
