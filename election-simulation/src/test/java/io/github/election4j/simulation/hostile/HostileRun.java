@@ -105,6 +105,11 @@ final class HostileRun extends PlayedCluster {
     }
     requireBounds();
     recoverAfter();
+    if (intruder == Intruder.EAVESDROPPER) {
+      // A member remembers a peer's forged incarnation until it restarts (attacks.md).
+      honest.forEach(SimulatedNode::crash);
+      honest.forEach(SimulatedNode::start);
+    }
     awaitLeader("when it had gone");
     honest.forEach(SimulatedNode::crash);
     honest.forEach(SimulatedNode::start);
