@@ -62,6 +62,7 @@ public enum Invariant {
   ONE_VOTER_A_STEP(
       "A step of a change adds or removes one voter at most, and a new leader begins with the"
           + " voters as they were"),
+  ONE_MOVE_A_STEP("A step of a change gives one voter at most a new address"),
   CHANGED_WHEN_CONFIRMED(
       "Members are changed, and said to be, only when a quorum has held exactly the configuration"
           + " before in its term"),

@@ -12,13 +12,15 @@ import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.VoteRecord;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
 /**
  * Checks how members change, from what is durable on each node: {@link
  * Invariant#CONFIGURATIONS_OVERLAP}, {@link Invariant#ONE_VOTER_A_STEP}, {@link
- * Invariant#CHANGED_WHEN_CONFIRMED}, {@link Invariant#CONFIGURATION_IN_ITS_TERM}.
+ * Invariant#ONE_MOVE_A_STEP}, {@link Invariant#CHANGED_WHEN_CONFIRMED}, {@link
+ * Invariant#CONFIGURATION_IN_ITS_TERM}.
  *
  * <p>The first is what the proof of the protocol rests on ({@code ActiveConfigsOverlap} in the
  * specification MongoLoglessDynamicRaft): a configuration can elect while some quorum of its voters
@@ -154,8 +156,25 @@ public final class MembershipRules {
                   next.id(),
                   roster.names(roster.voters(next))));
     }
+    requireOneMove(node, before, next);
     if (!first) {
       requireConfirmed(node, before);
+    }
+  }
+
+  private void requireOneMove(int node, Configuration before, Configuration next) {
+    List<String> moved =
+        before.members().stream()
+            .filter(ConfigurationMember::voter)
+            .filter(
+                old -> next.member(old.id()).filter(now -> !now.isAt(old.address())).isPresent())
+            .map(ConfigurationMember::id)
+            .toList();
+    if (moved.size() > 1) {
+      throw new Violation(
+          Invariant.ONE_MOVE_A_STEP,
+          "%s moves the voters %s in configuration %s"
+              .formatted(roster.id(node), moved, next.id()));
     }
   }
 

@@ -40,6 +40,15 @@ record CalmCommands(
     complete(new Update(applications.supplied()));
     resignInterrupted();
     replaceFollower();
+    moveAll();
+  }
+
+  /** The simulated network delivers by id, so each member is reached at its new address too. */
+  private void moveAll() {
+    bringIntoForce(
+        applications.supplied().stream()
+            .map(old -> new Member(old.id(), "new-" + old.address(), old.priority(), old.voter()))
+            .toList());
   }
 
   /** With several groups, the library keeps only the priorities that cannot be ranks. */
