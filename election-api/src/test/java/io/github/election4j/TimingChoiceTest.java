@@ -74,10 +74,13 @@ class TimingChoiceTest {
           heartbeat=400                                   | 400 1200 1500 1200 1200
           rpc=100                                         | 125 1000 1250 100 1000
           rpc=3000                                        | 125 3000 3750 3000 3000
-          lease=150                                       | 50 1000 1250 1000 150
+          lease=150                                       | 50 150 187 150 150
+          lease=150 ceiling=2000                          | 50 150 187 150 150
+          lease=150 election=1000-1250                    | 50 1000 1250 1000 150
           lease=5000                                      | 125 5000 6250 5000 5000
           election=900-1500                               | 125 900 1500 900 900
           election=60-120                                 | 20 60 120 60 60
+          preset=LOCAL                                    | 50 150 300 150 150
           preset=SHARED                                   | 150 500 1000 500 500
           preset=WIDE                                     | 500 2000 4000 2000 2000
           preset=LOCAL ceiling=999                        | 50 150 300 150 150
@@ -199,14 +202,12 @@ class TimingChoiceTest {
     "grace=500, 300, false",
     "grace=500, 299, true",
     "lease=5000, 300, false",
-    "election=1000-1250, 300, false",
-    "election=60-120, 120, false",
-    "election=5000-6000, 5999, true",
-    "preset=SHARED, 999, true"
+    "election=60-120, 120, true",
+    "election=5000-6000, 300, false",
+    "preset=SHARED, 300, false",
+    "preset=SHARED, 0, false"
   })
-  @DisplayName(
-      "yieldAfter needs 300 ms, or the maximum election timeout if that is changed or a preset is"
-          + " set")
+  @DisplayName("yieldAfter is 0 or at least 300 ms, whatever the other times are")
   void yieldAfter(String set, long millis, boolean refused) {
     Faults faults = new Faults();
     builder(set).yieldAfter(Duration.ofMillis(millis)).plan(new Providers(), faults);
