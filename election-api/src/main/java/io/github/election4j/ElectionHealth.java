@@ -27,7 +27,8 @@ import static java.util.Objects.requireNonNull;
  * <tr><th scope="row">before {@link ElectionBuilder#start()} has returned:
  * there is no {@link Election} yet, and a program reports {@link #NOT_STARTED}</th>
  *   <td>{@link Condition#NOT_STARTED}</td><td>yes</td><td>no</td></tr>
- * <tr><th scope="row">the member is joining and no leader has added it yet, or it is still
+ * <tr><th scope="row">the member is joining and no leader has added it yet, or it is a persistent
+ *     member that follows a leader whose configuration does not list it, or it is still
  *     discovering the initial members, or it is an initial voter that knows the leader but has
  *     not yet received a configuration from a leader</th>
  *   <td>{@link Condition#JOINING}</td><td>yes</td><td>no</td></tr>

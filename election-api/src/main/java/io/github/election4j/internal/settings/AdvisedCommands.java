@@ -8,8 +8,10 @@ import io.github.election4j.Member;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PlainText;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Builds the {@code election members} commands that messages of the library and of the command
@@ -64,9 +66,16 @@ public record AdvisedCommands(String group) {
             + " (this repairs only group '%s'; each group needs its own command)".formatted(group);
   }
 
-  /** Returns the commands in one group's {@code text}, without what differs from group to group. */
-  public static List<String> changesIn(String text) {
-    return SYNTAX.matcher(text).results().map(found -> found.group(1) + found.group(2)).toList();
+  /**
+   * Returns the commands in one group's {@code text}, without what differs from group to group. A
+   * diagnosis repeats a command for each peer that has answered, so the result is a set.
+   */
+  public static Set<String> changesIn(String text) {
+    return SYNTAX
+        .matcher(text)
+        .results()
+        .map(found -> found.group(1) + found.group(2))
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Returns the command that adds {@code member}, or gives an existing member that role. */

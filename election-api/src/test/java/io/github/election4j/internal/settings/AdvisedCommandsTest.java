@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.github.election4j.Member;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -101,9 +102,10 @@ class AdvisedCommandsTest {
   @Test
   @DisplayName("Two groups' commands are the same change if only the group and the rank differ")
   void changes() {
-    List<String> change = AdvisedCommands.changesIn(plain.add(W));
+    Set<String> change = AdvisedCommands.changesIn(plain.add(W));
 
     assertEquals(change, AdvisedCommands.changesIn("Run: " + orders.add(W.withPriority(3))));
+    assertEquals(change, AdvisedCommands.changesIn(orders.add(W) + ". Or: " + orders.add(W)));
     assertNotEquals(change, AdvisedCommands.changesIn(orders.add(W.withPriority(0))));
     assertNotEquals(change, AdvisedCommands.changesIn(orders.add(W.asObserver())));
     assertNotEquals(change, AdvisedCommands.changesIn(orders.replace(W)));

@@ -65,7 +65,7 @@ final class RepeatFilter {
       return new Burst(first, others + 1, same, firstNanos, nowNanos);
     }
 
-    private static List<String> changesIn(LogLine line) {
+    private static Set<String> changesIn(LogLine line) {
       return AdvisedCommands.changesIn(line.text().get());
     }
 

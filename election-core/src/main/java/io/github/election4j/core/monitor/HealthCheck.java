@@ -216,6 +216,9 @@ final class HealthCheck {
       return new ElectionHealth(
           Condition.JOINING, leads(view) + ", but has not sent its configuration yet");
     }
+    if (condition == Condition.WELL && isOutsideConfiguration(view)) {
+      return new ElectionHealth(Condition.JOINING, describe(view));
+    }
     return new ElectionHealth(
         condition,
         switch (condition) {
@@ -249,6 +252,15 @@ final class HealthCheck {
   private static boolean awaitsConfiguration(NodeView view) {
     return view.role() == Role.FOLLOWER
         && view.cluster().configuration().id().equals(ConfigurationId.FIRST);
+  }
+
+  /**
+   * A leader keeps calling the address of a removed member for two election timeouts. A process
+   * that joins there meanwhile follows that leader, although nobody has added it.
+   */
+  private boolean isOutsideConfiguration(NodeView view) {
+    Configuration configuration = view.cluster().configuration();
+    return !replica && !configuration.members().isEmpty() && !configuration.names(self.get().id());
   }
 
   private static String leads(NodeView view) {
@@ -290,6 +302,7 @@ final class HealthCheck {
     // The first leader is already active when it writes the configuration that ends the bootstrap.
     boolean troubled =
         view.leader().isEmpty()
+            || isOutsideConfiguration(view)
             || (Configurations.isDiscoveryInProgress(view.cluster().configuration())
                 && !view.isActive(clock.nanoTime()))
             || (view.role() != Role.LEADER && leaderSilence.isLongSilent(clock.nanoTime()));
@@ -317,6 +330,9 @@ final class HealthCheck {
                           ? "This replica has not joined a cluster."
                           : OperatorMessages.joiner(commands, self.get()));
     }
+    if (view.leader().isPresent() && isOutsideConfiguration(view)) {
+      return OperatorMessages.outsideConfiguration(commands, self.get(), view.leader().get());
+    }
     List<PeerStatus> others = peers(view);
     if (view.leader().isPresent()) {
       return (forHowLong.isEmpty() ? "" : "No heartbeat" + forHowLong + ". ")
@@ -331,6 +347,7 @@ final class HealthCheck {
                 configuration.voterCount(),
                 settings.votersNeeded(configuration))
         + notEligible().map(" "::concat).orElse("")
+        + (reachesOnlyWitnesses(configuration, others) ? " " + OperatorMessages.ONLY_WITNESSES : "")
         + causes(
             view,
             others.stream().filter(peer -> !peer.isOfUse() && (!replica || peer.member().voter())))
@@ -339,6 +356,15 @@ final class HealthCheck {
             .collect(Collectors.joining())
         + (awaitsFounders(view, others) ? " " + OperatorMessages.AWAITS_FOUNDERS : "")
         + progress().filter(text -> replica).map(" "::concat).orElse("");
+  }
+
+  /** Whether enough voters answer for an election, but all of them have priority 0. */
+  private boolean reachesOnlyWitnesses(Configuration configuration, List<PeerStatus> others) {
+    return answering(configuration, others) >= settings.votersNeeded(configuration)
+        && configuration.member(self.get().id()).filter(ConfigurationMember::mayLead).isEmpty()
+        && others.stream()
+            .filter(PeerStatus::isOfUse)
+            .noneMatch(peer -> peer.member().voter() && peer.member().priority() > 0);
   }
 
   /** Whether voters are missing for a first election that needs more than a quorum. */

@@ -76,21 +76,39 @@ class HealthCheckTest {
   void activeDuringBootstrap() {
     ManualPlatform clock = new ManualPlatform();
     long now = clock.nanoTime();
-    HealthCheck check =
-        new HealthCheck(
-            () -> Member.of("a", "place-1"),
-            1,
-            "default",
-            MachineSettings.of(ElectionSettings.DEFAULTS),
-            clock,
-            new PeerStatsTable(),
-            new LeaderSilence(1, () -> 100, now));
+    HealthCheck check = checkOf("a", clock);
     Configuration gathered = new Configuration(BOOTSTRAPPED.id(), -1, BOOTSTRAPPED.members());
 
     assertTrue(check.trouble(view(Role.LEADER, Lease.NONE, gathered)).isPresent());
     assertEquals(
         Optional.empty(),
         check.trouble(view(Role.LEADER, new Lease(true, now, now + 10), gathered)));
+  }
+
+  @Test
+  @DisplayName(
+      "A persistent member is not ready if its leader's configuration does not list it, and names"
+          + " the command that adds it")
+  void outsideConfiguration() {
+    NodeView view = view(Role.OBSERVER, Lease.NONE, BOOTSTRAPPED);
+    HealthCheck outside = checkOf("w", new ManualPlatform());
+
+    assertEquals(Condition.JOINING, outside.health(view).condition());
+    assertTrue(outside.trouble(view).orElse("").contains("election members add w=place-w"));
+    assertEquals(Condition.WELL, checkOf("b", new ManualPlatform()).health(view).condition());
+    outside.replica = true;
+    assertEquals(Condition.WELL, outside.health(view).condition());
+  }
+
+  private static HealthCheck checkOf(String id, ManualPlatform clock) {
+    return new HealthCheck(
+        () -> Member.of(id, "place-" + id),
+        1,
+        "default",
+        MachineSettings.of(ElectionSettings.DEFAULTS),
+        clock,
+        new PeerStatsTable(),
+        new LeaderSilence(1, () -> 100, clock.nanoTime()));
   }
 
   private static void assertLiveAndNotReady(ElectionHealth health) {

@@ -85,14 +85,50 @@ class DiagnosisTest {
     assertContains(
         why.getMessage(),
         "no leader was known within 1 ms. No leader: ",
-        "1 of 3 voters reachable, 3 needed.",
+        "1 of 3 voters reachable, 2 needed.",
         "b (b): ",
         "c (c): ");
     ElectionStatus status = alone.status();
-    assertEquals(2, status.missingVoters());
+    assertEquals(1, status.missingVoters());
     assertTrue(status.diagnosis().isPresent());
     assertEquals(
         List.of("b", "c"), status.peers().stream().map(peer -> peer.member().id()).toList());
+  }
+
+  @Test
+  @DisplayName("Two witnesses that reach only each other say that neither of them can lead")
+  void onlyWitnesses() {
+    List<Member> list =
+        List.of(
+            Member.of("a", "a"),
+            Member.of("b", "b").withPriority(0),
+            Member.of("c", "c").withPriority(0));
+    for (String id : List.of("b", "c")) {
+      start(
+          id,
+          Clusters.builder(id, Clusters.QUICK)
+              .members(list)
+              .volatileVotes()
+              .transport(network.transport())
+              .rehearse(false));
+    }
+
+    for (Election witness : members.values()) {
+      Await.until(
+          "it names the cause",
+          () ->
+              witness
+                  .health()
+                  .detail()
+                  .matches(
+                      ".*2 of 3 voters reachable, 2 needed.*All reachable voters have priority"
+                          + " 0.*"),
+          witness::health);
+    }
+    members.get("c").close();
+    Election alone = members.get("b");
+    Await.until("it misses a voter", () -> alone.status().missingVoters() == 1, alone::status);
+    assertFalse(alone.health().detail().contains("All reachable voters"), alone.health()::detail);
   }
 
   @Test
@@ -101,9 +137,9 @@ class DiagnosisTest {
       "Once a quorum has started, the leader's diagnosis is empty, and the first member has not"
           + " logged a warning about waiting for peers")
   void silentPeers() throws Exception {
-    Election first = start("a", member("a", "a").volatileVotes().minimumFounders(2));
+    Election first = start("a", member("a", "a").volatileVotes());
     Await.until("it misses a voter", () -> first.status().missingVoters() == 1, first::status);
-    start("b", member("b", "b").volatileVotes().minimumFounders(2));
+    start("b", member("b", "b").volatileVotes());
     Await.until(
         "who leads misses nobody, and is well",
         () ->
