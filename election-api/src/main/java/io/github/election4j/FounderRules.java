@@ -6,6 +6,7 @@ package io.github.election4j;
 
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.internal.engine.Providers;
+import io.github.election4j.internal.engine.SoleFounder;
 import io.github.election4j.internal.settings.SettingPart;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.wire.WireLimits;
@@ -146,6 +147,10 @@ final class FounderRules {
         .filter(provider -> addressFault(self.address()).isEmpty())
         .flatMap(provider -> providers.listeningFault(provider, self.address()))
         .ifPresent(fault -> faults.addAll(List.of(fault)));
+  }
+
+  boolean isLocal(String address) {
+    return SoleFounder.isLocal(address, transport.map(TransportProvider::name).orElse(""));
   }
 
   Optional<String> addressFault(String address) {

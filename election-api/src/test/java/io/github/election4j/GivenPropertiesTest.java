@@ -422,10 +422,17 @@ class GivenPropertiesTest {
     String[] own = {"replicas=10.0.0.1:1", "replica-address=10.0.0.1:1"};
     List<String> faults = faults(builder(own));
     assertEquals(1, faults.size(), faults::toString);
-    assertTrue(faults.getFirst().endsWith("set minimum-founders to 1"), faults::toString);
+    assertTrue(
+        faults
+            .getFirst()
+            .endsWith("set minimum-founders to 1, and remove it when you add replicas"),
+        faults::toString);
     assertEquals(1, founders(own[0], own[1], "minimum-founders=1"));
     assertEquals(1, faults(builder(own[0] + ",", own[1])).size());
-    assertEquals(1, founders("replicas=in-process", "replica-address=in-process"));
+    String[] url = {"replicas=http://localhost:1/a", "replica-address=http://localhost:1/a"};
+    assertEquals(1, faults(builder(url)).size());
+    assertEquals(1, founders(url[0], url[1], "minimum-founders=1"));
+    assertEquals(1, founders("replicas=127.0.0.1:1"));
   }
 
   @Test

@@ -160,7 +160,8 @@ class ElectionAutoConfigurationTest {
     run(alone(), "").close();
     addBeans(first, second);
     variables.put("ELECTION_STATE", folder.resolve("other").toString());
-    run("election.members=a=a.subject\nelection.transport=second", "").close();
+    run("election.members=a=a.subject\nelection.minimum-founders=1\nelection.transport=second", "")
+        .close();
 
     assertEquals(1, first.served().size());
     assertEquals(List.of("a.subject"), second.served());

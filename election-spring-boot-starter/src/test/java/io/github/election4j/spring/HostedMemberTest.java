@@ -265,7 +265,11 @@ class HostedMemberTest {
   private static String[] soleFounder(Path folder) {
     List<String> arguments = new ArrayList<>(JobApplication.SOLE_VOTER);
     arguments.addAll(
-        List.of("--election.members=a=here:1", "--election.id=a", "--election.state=" + folder));
+        List.of(
+            "--election.members=a=here:1",
+            "--election.id=a",
+            "--election.state=" + folder,
+            "--election.minimum-founders=1"));
     return arguments.toArray(String[]::new);
   }
 

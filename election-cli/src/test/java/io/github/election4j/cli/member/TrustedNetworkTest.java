@@ -54,8 +54,8 @@ class TrustedNetworkTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "--id a --member a=192.0.2.1:7400",
-        "--id a --member a=192.0.2.1:7400 --group one --group two",
+        "--id a --member a=192.0.2.1:7400 --minimum-founders 1",
+        "--id a --member a=192.0.2.1:7400,b=192.0.2.2:7400 --group one --group two",
         "--id a --member a=192.0.2.1:7400 --joining",
         "--id a --member a=127.0.0.1:7400 --bind 0.0.0.0:7400",
         "--id 192.0.2.1 --expect 3 --discover localhost:7400",
@@ -110,7 +110,7 @@ class TrustedNetworkTest {
     TestAuthority authority = TestAuthority.named("ours");
     String trusted = TestAuthority.trust(folder.resolve("ca.pem"), authority).toString();
     String own = authority.issue("election://default/a").write(folder.resolve("a.pem")).toString();
-    String member = "--id a --member a=" + REMOTE;
+    String member = "--id a --minimum-founders 1 --member a=" + REMOTE;
 
     assertEquals(0, check(Map.of(), member, "--tls-cert", own, "--tls-ca", trusted));
     assertEquals(2, check(Map.of(), member, "--tls-cert", own));

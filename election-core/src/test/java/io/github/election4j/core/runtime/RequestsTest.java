@@ -306,6 +306,7 @@ class RequestsTest {
             .transport(transport)
             .voteStore(store)
             .member("a", "a")
+            .minimumFounders(1)
             .start();
     Await.until("it leads", election::isLeader);
     PreVoteRequest request = preVoteOf("b", status(HERE).configuration());

@@ -211,6 +211,7 @@ class RuntimeEndTest {
             .member("hung", "hung")
             .transport(new HangingTransport())
             .voteStore(store)
+            .minimumFounders(1)
             .start();
     Await.until("it leads", election::isLeader);
     store.hang();
@@ -242,6 +243,7 @@ class RuntimeEndTest {
             .member("failing", "failing")
             .transport(transport)
             .voteStore(store)
+            .minimumFounders(1)
             .listener(recorder)
             .start();
     Await.until("it leads", election::isLeader);
@@ -273,7 +275,7 @@ class RuntimeEndTest {
     TestStore store = new TestStore();
     store.fail();
     HangingTransport transport = new HangingTransport();
-    Member self = Member.of("never", "never");
+    Member self = Member.of("never", "127.0.0.1:1");
     ElectionPlan plan =
         new ElectionPlan(
             self,
@@ -334,6 +336,7 @@ class RuntimeEndTest {
             .member("calm", "calm")
             .transport(new HangingTransport())
             .voteStore(store)
+            .minimumFounders(1)
             .start()) {
       for (int i = 0; i < 20; i++) {
         Await.until("it leads", election::isLeader);

@@ -56,7 +56,10 @@ class SecondClusterTest {
   }
 
   private ElectionBuilder founder(String id) {
-    ElectionBuilder builder = Election.builder(id).stateDirectory(directory.resolve(id));
+    return listing(Election.builder(id).stateDirectory(directory.resolve(id)));
+  }
+
+  private static ElectionBuilder listing(ElectionBuilder builder) {
     FOUNDERS.forEach(member -> builder.member(member, member));
     return builder;
   }
@@ -93,7 +96,8 @@ class SecondClusterTest {
                   .status()
                   .diagnosis()
                   .orElse("")
-                  .matches("No leader: 2 of 3 .*3 needed. c .*minimum-founders.*"),
+                  .matches(
+                      "No leader: 2 of 3 .*3 needed. c .*minimum-founders.*remove.*is a leader."),
           member::status);
     }
 
@@ -107,6 +111,16 @@ class SecondClusterTest {
   void loweredMinimum(int groups) {
     start(groups, () -> founder("a").minimumFounders(2));
     start(groups, () -> founder("b").minimumFounders(2));
+
+    awaitLeaders(groups);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  @DisplayName("Two of three members with volatile votes elect a leader")
+  void volatileMajority(int groups) {
+    start(groups, () -> listing(Election.builder("a").volatileVotes()));
+    start(groups, () -> listing(Election.builder("b").volatileVotes()));
 
     awaitLeaders(groups);
   }
@@ -128,7 +142,7 @@ class SecondClusterTest {
     for (Election replica : running) {
       Await.until(
           "it refuses to bootstrap",
-          () -> replica.health().detail().contains("set minimum-founders to 1"),
+          () -> replica.health().detail().contains("set minimum-founders to 1, and remove it"),
           replica::health);
     }
     assertEquals(List.of(), events.events(LeadershipGained.class));

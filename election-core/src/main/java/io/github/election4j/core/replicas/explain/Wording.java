@@ -108,7 +108,7 @@ public final class Wording {
                   "until the replica list has %d addresses, as minimum-founders requires; it has %d"
                       .formatted(settings.minimumFounders(), few.size()))
               .withMoreDetails(
-                  "Start more replicas, or correct the list if it omits some. If only %d should run, set minimum-founders to %<d."
+                  "Start more replicas, or correct the list if it omits some. If only %d should run, set minimum-founders to %<d, and remove it when you add replicas."
                       .formatted(few.size()));
       case BootstrapDecision.Silent silent ->
           waitingFor(silent.addresses(), silent.total(), /* mayStart= */ true);
@@ -319,7 +319,7 @@ public final class Wording {
     if (risk.running() == 1 && risk.listSize() < settings.minimumFounders()) {
       return new Explanation(
           summary,
-          "A restart of this replica will leave no leader, because a new cluster needs %d replicas. Run at least three replicas, or set minimum-founders to 1 if one replica is intended."
+          "A restart of this replica will leave no leader, because a new cluster needs %d replicas. Run at least three replicas, or set minimum-founders to 1 for as long as one replica is intended."
               .formatted(settings.minimumFounders()));
     }
     return new Explanation(
