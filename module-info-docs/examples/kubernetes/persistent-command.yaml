@@ -31,19 +31,6 @@ spec:
   maxUnavailable: 1
   selector: {matchLabels: {app: report}}
 ---
-# Safety: without TLS, whoever reaches port 7400 can take over the cluster. This policy admits only these pods to that port,
-# provided that your network plug-in enforces policies, and that no other policy opens the port. Otherwise follow guide/tls.md.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata: {name: report}
-spec:
-  podSelector: {matchLabels: {app: report}}
-  policyTypes: [Ingress]
-  ingress:
-    - from: [{podSelector: {matchLabels: {app: report}}}]
-      ports: [{port: 7400}]
-    # The policy closes every port that it does not list, so add a rule for each port that your program serves.
----
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: report}
@@ -86,8 +73,8 @@ spec:
           command: ["/opt/election/bin/election", "run", "--id", "$(POD_NAME)",
                     "--config", "/etc/election/member.properties", "--", "/usr/local/bin/report"]
           env:
-            # Allows a port without TLS, which the NetworkPolicy must close to others.
-            - {name: ELECTION_TRUSTED_NETWORK, value: "true"}
+            # The certificate must name the group "default". guide/kubernetes.md creates the file and its Secret.
+            - {name: ELECTION_TLS_CERT, value: /etc/election-tls/cluster.pem}
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             # The small heap leaves room for the program and the probes within the memory limit.
@@ -119,7 +106,11 @@ spec:
           volumeMounts:
             - {name: state, mountPath: /var/lib/report}
             - {name: configuration, mountPath: /etc/election}
-      volumes: [{name: configuration, configMap: {name: report}}]
+            # Without subPath, so that a renewed certificate reaches the running pods.
+            - {name: tls, mountPath: /etc/election-tls, readOnly: true}
+      volumes:
+        - {name: configuration, configMap: {name: report}}
+        - {name: tls, secret: {secretName: report-tls}}
   # An emptyDir does not work, because a pod that returns without its volume has no vote.
   volumeClaimTemplates:
     - metadata: {name: state}

@@ -18,20 +18,6 @@ spec:
   maxUnavailable: 1
   selector: {matchLabels: {app: report}}
 ---
-# Safety: without TLS, whoever reaches port 7400 can take over the cluster. This policy admits only these pods to that port,
-# provided that your network plug-in enforces policies, and that no other policy opens the port. Otherwise follow guide/tls.md.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata: {name: report}
-spec:
-  podSelector: {matchLabels: {app: report}}
-  policyTypes: [Ingress]
-  ingress:
-    - from: [{podSelector: {matchLabels: {app: report}}}]
-      ports: [{port: 7400}]
-    # The service's own port, open to all. The policy closes every port that it does not list.
-    - ports: [{port: 8080}]
----
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: report}
@@ -70,11 +56,12 @@ spec:
               labelSelector: {matchLabels: {app: report}}
       containers:
         - name: report
+          # To repair or scale the cluster, the image must also contain /opt/election/bin/election.
           image: registry.example.org/report:1.0.0
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           env:
-            # Allows a port without TLS, which the NetworkPolicy must close to others.
-            - {name: ELECTION_TRUSTED_NETWORK, value: "true"}
+            # The certificate must name the group "default". guide/kubernetes.md creates the file and its Secret.
+            - {name: ELECTION_TLS_CERT, value: /etc/election-tls/cluster.pem}
             - name: ELECTION_ID
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: ELECTION_MEMBERS
@@ -107,7 +94,11 @@ spec:
             httpGet: {path: /actuator/health/liveness, port: 8080}
             periodSeconds: 30
             timeoutSeconds: 20
-          volumeMounts: [{name: state, mountPath: /var/lib/report}]
+          volumeMounts:
+            - {name: state, mountPath: /var/lib/report}
+            # Without subPath, so that a renewed certificate reaches the running pods.
+            - {name: tls, mountPath: /etc/election-tls, readOnly: true}
+      volumes: [{name: tls, secret: {secretName: report-tls}}]
   # An emptyDir does not work, because a pod that returns without its volume has no vote.
   volumeClaimTemplates:
     - metadata: {name: state}

@@ -9,19 +9,6 @@ spec:
   selector: {app: report}
   ports: [{name: election, port: 7400}]
 ---
-# Safety: without TLS, whoever reaches port 7400 can take over the cluster. This policy admits only these pods to that port,
-# provided that your network plug-in enforces policies, and that no other policy opens the port. Otherwise follow guide/tls.md.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata: {name: report}
-spec:
-  podSelector: {matchLabels: {app: report}}
-  policyTypes: [Ingress]
-  ingress:
-    - from: [{podSelector: {matchLabels: {app: report}}}]
-      ports: [{port: 7400}]
-    # The policy closes every port that it does not list, so add a rule for each port that your program serves.
----
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: report}
@@ -55,8 +42,8 @@ spec:
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           command: [/opt/election/bin/election, run, --grace, 5s, --restart, --, /usr/local/bin/report]
           env:
-            # Allows a port without TLS, which the NetworkPolicy must close to others.
-            - {name: ELECTION_TRUSTED_NETWORK, value: "true"}
+            # The certificate must name the group in ELECTION_GROUP. guide/kubernetes.md creates the file and its Secret.
+            - {name: ELECTION_TLS_CERT, value: /etc/election-tls/cluster.pem}
             - {name: ELECTION_REPLICAS, value: "report-peers:7400"}
             # A pod that finds only itself in the name forms no cluster. If the service may run as one replica, set ELECTION_MINIMUM_FOUNDERS to 1.
             # Safety: pods of other applications and namespaces reuse these addresses. The probes read the group too.
@@ -86,3 +73,7 @@ spec:
             initialDelaySeconds: 30
             periodSeconds: 60
             timeoutSeconds: 20
+          volumeMounts:
+            # Without subPath, so that a renewed certificate reaches the running pods.
+            - {name: tls, mountPath: /etc/election-tls, readOnly: true}
+      volumes: [{name: tls, secret: {secretName: report-tls}}]

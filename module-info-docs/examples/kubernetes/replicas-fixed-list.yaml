@@ -10,19 +10,6 @@ spec:
   selector: {app: report}
   ports: [{name: election, port: 7400}]
 ---
-# Safety: without TLS, whoever reaches port 7400 can take over the cluster. This policy admits only these pods to that port,
-# provided that your network plug-in enforces policies, and that no other policy opens the port. Otherwise follow guide/tls.md.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata: {name: report}
-spec:
-  podSelector: {matchLabels: {app: report}}
-  policyTypes: [Ingress]
-  ingress:
-    - from: [{podSelector: {matchLabels: {app: report}}}]
-      ports: [{port: 7400}]
-    # The policy closes every port that it does not list, so add a rule for each port that your program serves.
----
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: report}
@@ -56,8 +43,8 @@ spec:
           # Without --bind (ELECTION_BIND in a Java service), a new pod would exit until the DNS caches have its address.
           command: [/opt/election/bin/election, run, --bind, "0.0.0.0:7400", --grace, 5s, --restart, --, /usr/local/bin/report]
           env:
-            # Allows a port without TLS, which the NetworkPolicy must close to others.
-            - {name: ELECTION_TRUSTED_NETWORK, value: "true"}
+            # The certificate must name the group in ELECTION_GROUP. guide/kubernetes.md creates the file and its Secret.
+            - {name: ELECTION_TLS_CERT, value: /etc/election-tls/cluster.pem}
             - {name: ELECTION_REPLICAS, value: "report-0.report-peers:7400,report-1.report-peers:7400,report-2.report-peers:7400"}
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -82,3 +69,7 @@ spec:
             initialDelaySeconds: 30
             periodSeconds: 60
             timeoutSeconds: 20
+          volumeMounts:
+            # Without subPath, so that a renewed certificate reaches the running pods.
+            - {name: tls, mountPath: /etc/election-tls, readOnly: true}
+      volumes: [{name: tls, secret: {secretName: report-tls}}]

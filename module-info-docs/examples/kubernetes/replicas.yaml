@@ -14,19 +14,6 @@ metadata: {name: report-list-pods}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: report-list-pods}
 subjects: [{kind: ServiceAccount, name: report}]
 ---
-# Safety: without TLS, whoever reaches port 7400 can take over the cluster. This policy admits only these pods to that port,
-# provided that your network plug-in enforces policies, and that no other policy opens the port. Otherwise follow guide/tls.md.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata: {name: report}
-spec:
-  podSelector: {matchLabels: {app: report}}
-  policyTypes: [Ingress]
-  ingress:
-    - from: [{podSelector: {matchLabels: {app: report}}}]
-      ports: [{port: 7400}]
-    # The policy closes every port that it does not list, so add a rule for each port that your program serves.
----
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: report}
@@ -61,8 +48,8 @@ spec:
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           command: [/opt/election/bin/election, run, --grace, 5s, --restart, --, /usr/local/bin/report]
           env:
-            # Allows a port without TLS, which the NetworkPolicy must close to others.
-            - {name: ELECTION_TRUSTED_NETWORK, value: "true"}
+            # The certificate must name the group in ELECTION_GROUP. guide/kubernetes.md creates the file and its Secret.
+            - {name: ELECTION_TLS_CERT, value: /etc/election-tls/cluster.pem}
             # Safety: the selector must match every pod of this Deployment, in all its versions.
             # It should match no other pod, because a pod without a replica blocks a bootstrap.
             - {name: ELECTION_REPLICAS, value: "kubernetes:app=report:7400"}
@@ -91,3 +78,7 @@ spec:
             initialDelaySeconds: 30
             periodSeconds: 60
             timeoutSeconds: 20
+          volumeMounts:
+            # Without subPath, so that a renewed certificate reaches the running pods.
+            - {name: tls, mountPath: /etc/election-tls, readOnly: true}
+      volumes: [{name: tls, secret: {secretName: report-tls}}]

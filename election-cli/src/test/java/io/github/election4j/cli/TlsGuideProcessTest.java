@@ -50,11 +50,12 @@ class TlsGuideProcessTest {
 
   /**
    * A {@code kubectl} stub that writes a Secret's files into a folder of its name, with the same
-   * layout as in a pod's volume.
+   * layout as in a pod's volume. It answers {@code get} with the variable {@code namespace}.
    */
   private static final String KUBECTL =
       """
       kubectl() {
+        if [ "$1" = get ]; then echo "$namespace"; return; fi
         test "$1 $2 $3" = 'create secret generic'
         secret=$4
         shift 4
@@ -158,16 +159,13 @@ class TlsGuideProcessTest {
   @ParameterizedTest
   @CsvSource({"spring.yaml, default", "java.yaml, shop", "replicas.yaml, default"})
   @DisplayName(
-      "Replicas that use the Kubernetes Secret from the TLS guide elect a leader, and fail"
+      "Replicas that use the Secret from the Kubernetes guide elect a leader, and fail"
           + " over when that leader stops")
   void secretServesAllReplicas(String manifest, String namespace) throws Exception {
     Map<String, String> variables = variables(manifest, namespace);
     String group = variables.get("ELECTION_GROUP");
-    new Shell(folder)
-        .run(
-            Manual.certificateCommand("report." + namespace)
-                + KUBECTL
-                + Manual.block(PAGE, "kubectl create secret"));
+    String commands = Manual.block("guide/kubernetes.md", "kubectl create secret");
+    new Shell(folder).run("namespace=" + namespace + "\n" + KUBECTL + commands);
     Path file = Path.of(variables.get("ELECTION_TLS_CERT"));
     SocketTls tls = SocketTls.builder().certificate(file, file).build();
 
@@ -182,15 +180,11 @@ class TlsGuideProcessTest {
     }
   }
 
-  /**
-   * Returns the environment variables that a pod in {@code namespace} would have: the group from
-   * the manifest, and the TLS files from the guide.
-   */
+  /** Returns the group and the TLS files that the manifest gives a pod in {@code namespace}. */
   private Map<String, String> variables(String manifest, String namespace) throws IOException {
-    String fields = Manual.block(PAGE, "secretName");
-    String mount = find("mountPath: ([^,}]+)", fields);
-    Path secret = folder.resolve(find("secretName: ([^,}]+)", fields));
-    String pod = Manual.read("examples/kubernetes/" + manifest) + fields;
+    String pod = Manual.read("examples/kubernetes/" + manifest);
+    String mount = find("mountPath: ([^,}]+)", pod);
+    Path secret = folder.resolve(find("secretName: ([^,}]+)", pod));
     return VARIABLE
         .matcher(pod.replace("$(POD_NAMESPACE)", namespace).replace(mount, secret.toString()))
         .results()

@@ -453,16 +453,27 @@ class RecipesTest {
 
   @Test
   @DisplayName(
-      "Each Kubernetes manifest trusts the network in its pod template, beside a NetworkPolicy that"
-          + " admits only its own pods to the port")
-  void networkPolicies() throws IOException {
-    String rule =
-        "- from: [{podSelector: {matchLabels: {app: report}}}]\n      ports: [{port: 7400}]\n";
+      "Each Kubernetes manifest mounts cluster.pem from the guide's Secret, and neither trusts the"
+          + " network nor has a NetworkPolicy")
+  void mountsCertificate() throws IOException {
+    MarkdownBlock.find(
+        Path.of("guide/kubernetes.md"), "secret generic report-tls --from-file=cluster.pem");
+    // These entries are complete, so they have no subPath, and no mode that excludes the pod's
+    // user.
+    List<String> entries =
+        List.of(
+            "{name: ELECTION_TLS_CERT, value: /etc/election-tls/cluster.pem}",
+            "{name: tls, mountPath: /etc/election-tls, readOnly: true}",
+            "{name: tls, secret: {secretName: report-tls}}");
     for (Path file : clusterManifests()) {
-      String text = Files.readString(file);
-      String template = text.substring(text.indexOf("\n  template:\n"));
-      assertTrue(template.contains("{name: ELECTION_TRUSTED_NETWORK, value: \"true\"}"), text);
-      assertTrue(text.contains("kind: NetworkPolicy\n") && text.contains(rule), text);
+      String text = Files.readString(file).replaceAll("#.*", "");
+      for (String entry : entries) {
+        assertTrue(text.contains(entry), () -> file + " lacks " + entry);
+      }
+    }
+    Pattern withoutTls = Pattern.compile("(?i)trusted.?network|NetworkPolicy");
+    for (Path file : examples("kubernetes", ".yaml")) {
+      assertFalse(withoutTls.matcher(Files.readString(file)).find(), file::toString);
     }
   }
 

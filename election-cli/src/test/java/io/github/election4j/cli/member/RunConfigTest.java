@@ -148,10 +148,10 @@ class RunConfigTest {
         Map.of("ELECTION_TLS_CERT", own.toString(), "ELECTION_TLS_CA", trusted.toString());
     assertEquals(0, check(tls, "--id", "a", "--", "job"), messages::toString);
 
-    // The manifest sets this variable in the pod template.
-    Map<String, String> ofPod = Map.of("ELECTION_TRUSTED_NETWORK", "true");
+    // The manifest mounts its certificate from a Secret, and names no group.
+    authority.issue("election://default/*").write(own);
     Files.writeString(file, configMap.group(1));
-    assertEquals(0, check(ofPod, "--id", "report-0", "--", "job"), messages::toString);
+    assertEquals(0, check(tls, "--id", "report-0", "--", "job"), messages::toString);
   }
 
   private int check(Map<String, String> environment, String... more) throws Exception {
