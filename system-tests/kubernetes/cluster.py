@@ -19,6 +19,9 @@ STATEFUL_SETS = '/apis/apps/v1/namespaces/default/statefulsets'
 # A late change of leader still counts for the step that caused it.
 CALM_SECONDS = 3
 
+# For how long an operator repeats a command.
+COMMAND_SECONDS = 300
+
 
 class Cluster:
 
@@ -43,6 +46,20 @@ class Cluster:
             if 'violates PodSecurity' not in str(refusal):
                 raise
             return True
+
+    def create_secret(self, persistent=False):
+        self.api.kubectl('delete', 'secrets', '--all')
+        self.api.shell(manual.secret_commands(persistent))
+
+    def create_secret_of(self, namespace):
+        """Follows the guide in another namespace, and then stores that namespace's cluster.pem in the Secret of the pods."""
+        self.api.kubectl('create', 'namespace', namespace)
+        wait_until('its ServiceAccount', lambda: self.api.call('GET', f'/api/v1/namespaces/{namespace}/serviceaccounts/default'))
+        self.api.kubectl('config', 'set-context', '--current', f'--namespace={namespace}')
+        self.create_secret()
+        self.api.kubectl('config', 'set-context', '--current', '--namespace=default')
+        self.api.kubectl('delete', 'secrets', '--all')
+        self.api.shell(manual.secret_commands().splitlines()[-1])
 
     def apply(self):
         """Without a staleness, the manifest is applied as it is."""
@@ -78,21 +95,14 @@ class Cluster:
         self.apply_objects(objects)
 
     def apply_persistent_spring(self):
+        self.create_secret(persistent=True)
         objects = manual.objects(self.api, manual.PERSISTENT_SPRING_MANIFEST)
         container_of(objects['StatefulSet'])['image'] = SPRING_IMAGE
         self.apply_objects(objects)
 
-    def apply_java_with_tls(self):
-        """Follows guide/tls.md for the manifest of a plain Java service."""
-        self.api.shell(manual.block('guide/tls.md', 'openssl req').replace('//default/', '//report.default/'))
-        self.api.shell(manual.block('guide/tls.md', 'kubectl create secret'))
+    def apply_java(self):
         objects = manual.objects(self.api, manual.JAVA_MANIFEST)
-        fields = manual.parse(self.api, 'apiVersion: v1\nmetadata: {name: any}\n' + manual.block('guide/tls.md', 'secretName'))['spec']
-        [added] = fields['containers']
-        container = container_of(objects['Deployment'])
-        kept = [each for each in container['env'] if each['name'] != 'ELECTION_TRUSTED_NETWORK']
-        container.update(image=JAVA_IMAGE, env=kept + added['env'], volumeMounts=added['volumeMounts'])
-        objects['Deployment']['spec']['template']['spec']['volumes'] = fields['volumes']
+        container_of(objects['Deployment'])['image'] = JAVA_IMAGE
         self.apply_objects(objects)
 
     def apply_fixed_list(self):
@@ -126,7 +136,7 @@ class Cluster:
     def remove(self):
         self.api.kubectl('delete', 'deployments,statefulsets', '--all')
         wait_until('the pods to end', lambda: not self.kubelet.running())
-        self.api.kubectl('delete', 'roles,rolebindings,leases', '--all')
+        self.api.kubectl('delete', 'roles,rolebindings,leases,networkpolicies', '--all')
         self.await_published(0)
 
     def replace_restarted(self):
@@ -174,6 +184,33 @@ class Cluster:
             pod.deleted.set()
             self.api.call('DELETE', f'{PODS}/{pod.name}')
 
+    def lose_volume(self, name):
+        """Returns when the StatefulSet's new pod answers."""
+        old = self.kubelet.pods[name]
+        self.kubelet.runtime.lose_volume(f'state-{name}')
+        self.api.call('DELETE', f'{PODS}/{name}')
+        wait_until(f'a new {name}', lambda: self.kubelet.pods[name] is not old)
+        self.await_answer(name)
+
+    def await_answer(self, name):
+        wait_until(f'{name} to answer', lambda: self.succeeds(name, own_command(name, 'health')), interval=2)
+
+    def replace_member(self, name):
+        """Follows the reference for a pod that has lost its volume. In the page's example, report-0 answers and report-2 is replaced."""
+        self.follow('election status', {'report-0': 'report-1'} if name == 'report-0' else {})
+        self.follow('members replace', {'report-2': name})
+
+    def follow(self, text, pods):
+        """Repeats the reference's command with this text until it succeeds. In the page's example, report-1 leads."""
+        def attempt():
+            return self.succeeds(*manual.pod_command(text, {'report-1': self.leader().name, **pods}))
+        wait_until(text, attempt, COMMAND_SECONDS, interval=2)
+
+    def succeeds(self, name, command):
+        """As by kubectl exec."""
+        pod = self.kubelet.pods.get(name)
+        return pod and pod.container and pod.container.succeeds(command, 60)
+
     def apply_with_disks(self):
         """For comparison: three members with names and state directories, each in a copy of the manifest."""
         members = ','.join(f'{name}={name}:7400' for name in 'abc')
@@ -202,6 +239,11 @@ class Cluster:
             return False
         workloads = self.api.call('GET', DEPLOYMENTS)['items'] + self.api.call('GET', STATEFUL_SETS)['items']
         return all(map(is_rolled_out, workloads)) and len(pods) == sum(each['spec']['replicas'] for each in workloads)
+
+
+def own_command(name, words):
+    """A subcommand for the persistent member in the pod that runs it."""
+    return ['/opt/election/bin/election', *words.split(), '--member', f'{name}=127.0.0.1:7400']
 
 
 def container_of(workload):

@@ -1,9 +1,7 @@
 """Stands in for the kubelet's projected volume, by which a pod gets its token, the cluster's authority and its namespace."""
 
-import os
-import time
-
 from control_plane import NAMESPACE
+from volumes import publish
 
 # Of a token's lifetime, after which a kubelet replaces it.
 RENEW_AFTER = 0.8
@@ -24,18 +22,7 @@ class Credentials:
         return (self.folder / self.sources['serviceAccountToken']['path']).read_text()
 
     def renew(self):
-        """As in a kubelet, each file is a link through `..data`, and that link is replaced."""
-        version = self.folder / f'..{time.time_ns()}'
-        version.mkdir()
-        for name, text in self.files().items():
-            (version / name).write_text(text)
-            if not (self.folder / name).is_symlink():
-                (self.folder / name).symlink_to(f'..data/{name}')
-        token = version / self.sources['serviceAccountToken']['path']
-        token.chmod(0o600)
-        os.chown(token, self.pod['spec']['securityContext']['runAsUser'], 0)
-        (self.folder / '..data_tmp').symlink_to(version.name)
-        (self.folder / '..data_tmp').rename(self.folder / '..data')
+        publish(self.folder, self.files(), private={self.sources['serviceAccountToken']['path']: self.pod['spec']['securityContext']['runAsUser']})
 
     def files(self):
         metadata, sources = self.pod['metadata'], self.sources

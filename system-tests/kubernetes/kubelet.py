@@ -15,6 +15,7 @@ from credentials import RENEW_AFTER, Credentials
 from processes import in_background
 from sandbox import ENTRY_POINTS, MISSING_IMAGE, Container, Sandbox
 from status import PODS, Status
+from volumes import publish
 
 CONFIG_MAPS = f'{NAMESPACE}/configmaps'
 SECRETS = f'{NAMESPACE}/secrets'
@@ -177,9 +178,9 @@ class Pod:
                 for file, text in self.kubelet.api.insist('GET', f'{CONFIG_MAPS}/{volume["configMap"]["name"]}')['data'].items():
                     (folder / file).write_text(text)
             elif 'secret' in volume:
-                folder = folders[volume['name']] = self.kubelet.runtime.volume(f'{volume["name"]}-{self.name}')
-                for file, data in self.kubelet.api.insist('GET', f'{SECRETS}/{volume["secret"]["secretName"]}')['data'].items():
-                    (folder / file).write_bytes(base64.b64decode(data))
+                folder = folders[volume['name']] = self.kubelet.runtime.volume(f'{volume["name"]}-{self.uid}')
+                data = self.kubelet.api.insist('GET', f'{SECRETS}/{volume["secret"]["secretName"]}')['data']
+                publish(folder, {file: base64.b64decode(each).decode() for file, each in data.items()}, volume['secret']['defaultMode'])
             elif 'projected' in volume:
                 folder = folders[volume['name']] = self.kubelet.runtime.volume(f'{volume["name"]}-{self.uid}')
                 self.credentials = Credentials(self.kubelet.api, self.object, volume['projected']['sources'], folder)

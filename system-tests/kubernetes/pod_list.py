@@ -8,6 +8,7 @@ import time
 import manual
 from cluster import container_of
 from control_plane import NAMESPACE, SERVICE_HOST, Refused
+from kubelet import CRASHES
 from processes import wait_until
 from sandbox import PREVIOUS_IMAGE
 from status import PODS
@@ -145,24 +146,44 @@ def role(steps):
     steps.bootstrap('run those commands', lambda: [cluster.api.kubectl(*shlex.split(each)[1:]) for each in commands])
 
 
-def upgrade(steps):
-    """The old pods get ELECTION_TRUSTED_NETWORK too: a command from before that setting ignores it, and a later one needs it."""
+def wrong_group(steps):
+    """The Secret holds the file of another namespace, so the pods exit."""
     cluster = steps.cluster
-    objects = manual.objects(cluster.api, manual.DNS_MANIFEST)
-    container_of(objects['Deployment'])['image'] = PREVIOUS_IMAGE
-    steps.take(lambda: cluster.apply_objects(objects))
-    steps.orderly('from DNS to the list of pods', cluster.apply)
+    began = time.time()
+    cluster.create_secret_of('staging')
+    cluster.apply_changed(lambda container: None, {CRASHES: 'true'})
+    cluster.await_published(3)
+    pods = cluster.kubelet.running()
+    wait_until('each pod to exit', lambda: all(len(pod.starts) > 1 for pod in pods), 60)
+    explained = sum('report.staging' in pod.log() and 'report.default' in pod.log() for pod in pods)
+    steps.report('the certificate of another group', began, f'{explained} of 3 logs name both groups', explained == 3)
+
+
+def upgrade(steps):
+    """The cluster keeps the manifests of the latest release, and later follows "Switch TLS on" of the TLS guide."""
+    cluster = steps.cluster
+    with_dns = manual.released_objects(cluster.api, manual.DNS_MANIFEST)
+    container_of(with_dns['Deployment'])['image'] = PREVIOUS_IMAGE
+    steps.take(lambda: cluster.apply_objects(with_dns))
+    steps.orderly('from DNS to the list of pods', lambda: cluster.apply_objects(manual.released_objects(cluster.api, manual.MANIFEST)))
     cluster.api.kubectl('delete', 'service/report-peers')
     steps.first_leader('delete the Service; kill all 3', lambda: cluster.kill(3))
+    current = cluster.objects()
+    current['Deployment']['spec']['strategy'] = {'type': 'Recreate'}
+    steps.first_leader('switch TLS on with Recreate', lambda: cluster.apply_objects(current))
+    expect_tls(steps)
 
 
 def java(steps):
-    """A plain Java service with its manifest, and with the certificate of the page about TLS."""
     cluster = steps.cluster
-    steps.bootstrap('Java with TLS: first start of 3', cluster.apply_java_with_tls, JAVA_START_SECONDS)
-    steps.orderly('Java with TLS: rolling update', cluster.update)
-    steps.within(CRASH_GAP_SECONDS, 'Java with TLS: kill the leader', lambda: cluster.kill(1))
-    steps.misses += [f'{pod.name} runs without TLS' for pod in cluster.kubelet.running() if 'with TLS' not in pod.log()]
+    steps.bootstrap('Java: first start of 3', cluster.apply_java, JAVA_START_SECONDS)
+    steps.orderly('Java: rolling update', cluster.update)
+    steps.within(CRASH_GAP_SECONDS, 'Java: kill the leader', lambda: cluster.kill(1))
+    expect_tls(steps)
+
+
+def expect_tls(steps):
+    steps.misses += [f'{pod.name} runs without TLS' for pod in steps.cluster.kubelet.running() if 'with TLS' not in pod.log()]
 
 
 def fixed_list(steps):

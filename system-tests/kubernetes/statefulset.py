@@ -6,7 +6,7 @@ import re
 import time
 
 import manual
-from cluster import STATEFUL_SETS
+from cluster import STATEFUL_SETS, own_command
 from control_plane import Refused, Unavailable
 from processes import wait_until
 from status import PODS
@@ -50,6 +50,7 @@ class StatefulSetSteps:
             self.misses.append(fault)
 
     def start(self):
+        self.cluster.create_secret(persistent=True)
         self.cluster.apply_objects(self.objects())
         self.cluster.settle(PATIENCE_SECONDS)
 
@@ -66,7 +67,7 @@ class StatefulSetSteps:
         self.cluster.settle(PATIENCE_SECONDS)
 
     def stalled_rollout(self):
-        self.lose_volume('report-2')
+        self.cluster.lose_volume('report-2')
         others = [self.pod('report-0'), self.pod('report-1')]
         leadership = wait_until('a leader', self.cluster.activity.current)
         self.api.kubectl('rollout', 'restart', 'statefulset/report')
@@ -78,45 +79,31 @@ class StatefulSetSteps:
         self.expect(not self.may_evict('report-0'), 'the budget lets a drain stop one of the two voters')
 
     def repair(self, name):
-        self.on_leader(f'members replace {name} {name}={name}.report:7400')
+        self.cluster.replace_member(name)
         self.cluster.settle(PATIENCE_SECONDS)
-        self.on_leader('status --all')
+        self.await_all_voters()
         self.expect(self.may_evict('report-0'), 'the budget refuses a drain although all pods vote')
 
     def unguarded_rollout(self):
         """Shows what the page warns of: the controller does not look at lower pods. It rolls out the template for scaling."""
-        self.lose_volume('report-0')
+        self.cluster.lose_volume('report-0')
         self.cluster.apply_objects(self.joining(self.objects()))
         wait_until('the last pod of the rollout', lambda: self.updated() == 3, PATIENCE_SECONDS)
 
     def grow(self):
         self.repair('report-0')
         self.api.kubectl('scale', 'statefulset/report', '--replicas=4')
-        self.await_answer('report-3')
+        self.cluster.await_answer('report-3')
         self.expect(not self.pod('report-3').ready, 'a pod is ready before it was added')
-        self.on_leader('members add report-3=report-3.report:7400')
+        self.cluster.follow('members add', {})
         self.cluster.settle(PATIENCE_SECONDS)
-        self.on_leader('status --all')
+        self.await_all_voters()
 
-    def lose_volume(self, name):
-        old = self.pod(name)
-        self.cluster.kubelet.runtime.lose_volume(f'state-{name}')
-        self.api.call('DELETE', f'{PODS}/{name}')
-        wait_until(f'a new {name}', lambda: self.pod(name) is not old)
-        self.await_answer(name)
-
-    def await_answer(self, name):
-        wait_until(f'{name} to answer', lambda: self.succeeds(self.pod(name), 'health'), interval=2)
-
-    def on_leader(self, words):
-        """Repeats the command until it succeeds, as the page says."""
-        wait_until(f'election {words}', lambda: self.succeeds(self.leader(), words), PATIENCE_SECONDS, interval=2)
-
-    @staticmethod
-    def succeeds(pod, words):
-        """As by kubectl exec."""
-        command = ['/opt/election/bin/election', *words.split(), '--member', f'{pod.name}=127.0.0.1:7400'] if pod else []
-        return pod and pod.container and pod.container.succeeds(command, 60)
+    def await_all_voters(self):
+        def attempt():
+            name = self.cluster.leader().name
+            return self.cluster.succeeds(name, own_command(name, 'status --all'))
+        wait_until('election status --all', attempt, PATIENCE_SECONDS, interval=2)
 
     def may_evict(self, name):
         eviction = {'apiVersion': 'policy/v1', 'kind': 'Eviction', 'metadata': {'name': name}}
@@ -131,9 +118,6 @@ class StatefulSetSteps:
     def pod(self, name):
         return self.cluster.kubelet.pods.get(name)
 
-    def leader(self):
-        return self.pod(wait_until('a leader', self.cluster.activity.current).pod)
-
     def updated(self):
         """The number of pods with the latest template."""
         found = self.api.call('GET', f'{STATEFUL_SETS}/report')
@@ -143,6 +127,6 @@ class StatefulSetSteps:
         return manual.objects(self.api, manual.PERSISTENT_MANIFEST)
 
     def joining(self, objects):
-        [words] = re.findall(r'`("--joining".*?)`', manual.page('reference/kubernetes-manifests.md'))
+        [words] = re.findall(r'`("--joining".*?)`', manual.page(manual.REFERENCE))
         objects['StatefulSet']['spec']['template']['spec']['containers'][0]['command'][2:2] = json.loads(f'[{words}]')
         return objects

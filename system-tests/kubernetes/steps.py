@@ -65,6 +65,7 @@ class Steps:
         """Returns the violations of safety, which no load of the machine excuses."""
         print(f'{"step":<40}{"took":>7}{"load":>6}  result')
         for scenario in scenarios:
+            self.cluster.create_secret()
             scenario(self)
             self.cluster.remove()
         self.judge()
@@ -137,8 +138,14 @@ class Steps:
         self.within(ORDERLY_GAP_SECONDS, 'Spring with disks: first start of 3', cluster.apply_persistent_spring)
         self.within(CRASH_GAP_SECONDS, 'Spring with disks: kill the leader', lambda: cluster.kill(1))
         self.within(CRASH_GAP_SECONDS, 'Spring with disks: rolling update', lambda: cluster.update('statefulset'))
+        self.within(CRASH_GAP_SECONDS, 'Spring with disks: members replace', lambda: self.replace_disk('report-2'))
         cluster.remove()
         self.judge()
+
+    def replace_disk(self, name):
+        """The command runs in the Spring pods, with their variables and their certificate."""
+        self.cluster.lose_volume(name)
+        self.cluster.replace_member(name)
 
     def scaling(self):
         cluster = self.cluster
