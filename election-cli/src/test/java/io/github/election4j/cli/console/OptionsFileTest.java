@@ -15,9 +15,11 @@ import java.io.StringReader;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -165,6 +167,35 @@ class OptionsFileTest {
     assertEquals(List.of("/a#1 #2 --3;4"), arguments.values("state"));
     assertEquals(2, arguments.source("state").line());
     assertTrue(arguments.has("json"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"member = a=h:1,", "state = /v", "unknown = x,"})
+  @DisplayName("The number of reads of a line grows linearly with the number of continued lines")
+  void takesLinearTime(String first) throws Exception {
+    long few = readsOfLines(first, 500);
+    long many = readsOfLines(first, 1_000);
+    assertTrue(few >= 500 && many < 3 * few, "%d and %d reads".formatted(few, many));
+  }
+
+  /** Parses one entry with {@code continued} further lines, and counts the reads of its lines. */
+  private long readsOfLines(String first, int continued) throws UsageException {
+    AtomicLong reads = new AtomicLong();
+    List<String> text =
+        new AbstractList<>() {
+          @Override
+          public String get(int index) {
+            reads.incrementAndGet();
+            return (index == 0 ? first : "m" + index + "=h:1,") + "\\";
+          }
+
+          @Override
+          public int size() {
+            return 1 + continued;
+          }
+        };
+    OptionsFile.read(file, text, OPTIONS, OPTIONS.parse(List.of(), Map.of()));
+    return reads.get();
   }
 
   private String refusal() {
