@@ -11,6 +11,7 @@ import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.PeerRequest.Release;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -19,6 +20,10 @@ import java.util.function.Supplier;
  * Makes the log line for each new leader: who leads which term, how long this member knew no
  * leader, and why the previous leadership ended as far as this member has seen. Used within steps
  * only, except {@link #onEvidence}.
+ *
+ * <p>Only the election tells a hand-over from a failover, because the old leader's heartbeats stop
+ * and its connections close in both cases. So a member that was not asked for its vote, such as an
+ * observer or a replica that is joining, reports neither.
  *
  * <p>The lines are concatenated, because the first use of a {@code Formatter} with a number loads
  * locale data. That took 20 to 40 ms of the step in which a leader must send its first heartbeats.
@@ -43,6 +48,8 @@ final class LeaderChanges {
   private static final String LEASE_WAIT =
       " By default, work resumes once the old lease has ended.";
 
+  private static final long NO_TERM = -1;
+
   private record Suspicion(Evidence evidence, long atNanos) {}
 
   private final Supplier<String> self;
@@ -58,6 +65,9 @@ final class LeaderChanges {
   private Optional<String> ownReason = Optional.empty();
   private boolean handedOver;
 
+  /** The highest term for which a candidate has asked for this member's vote without a release. */
+  private long failoverTerm = NO_TERM;
+
   LeaderChanges(Supplier<String> self, LeaderSilence silence) {
     this.self = self;
     this.silence = silence;
@@ -70,9 +80,15 @@ final class LeaderChanges {
     }
   }
 
-  /** A voter learns of a hand-over from the release in the successor's request. */
-  void onGranted(PeerRequest request) {
-    if (request instanceof PeerRequest.VoteRequest vote && vote.release().isPresent()) {
+  /**
+   * Notes whether the candidate has the previous leader's release, even if this member has refused
+   * its vote. The answer can follow the new leader's first heartbeat, so the release may belong to
+   * an earlier leader.
+   */
+  void onVoteAnswered(PeerRequest.VoteRequest vote) {
+    if (vote.release().isEmpty()) {
+      failoverTerm = Math.max(failoverTerm, vote.header().term());
+    } else if (vote.release().equals(previous.map(old -> new Release(old.id(), old.term())))) {
       handedOver = true;
     }
   }
@@ -114,6 +130,7 @@ final class LeaderChanges {
     unknownSince = OptionalLong.empty();
     ownReason = Optional.empty();
     handedOver = false;
+    failoverTerm = NO_TERM;
     return line;
   }
 
@@ -135,9 +152,22 @@ final class LeaderChanges {
     if (handedOver) {
       return new Line("hand-over from " + old.id(), after + " Hand-over from '" + old.id() + "'.");
     }
+    if (tookPart(old, next)) {
+      return new Line(
+          "failover from " + old.id(),
+          after + " Failover from '" + old.id() + "': " + reason(old, nowNanos) + "." + LEASE_WAIT);
+    }
+    // A joining replica can know a leader that has not sent it a heartbeat yet, which is no fault.
+    String seen = lastHeartbeat.isEmpty() ? "" : ": " + reason(old, nowNanos);
     return new Line(
-        "failover from " + old.id(),
-        after + " Failover from '" + old.id() + "': " + reason(old, nowNanos) + "." + LEASE_WAIT);
+        "leader after " + old.id(),
+        after + " The previous leader was '" + old.id() + "'" + seen + ".");
+  }
+
+  /** Whether this member would have learned of a hand-over from {@code old} to {@code next}. */
+  private boolean tookPart(Leader old, Leader next) {
+    String id = self.get();
+    return old.id().equals(id) || next.id().equals(id) || failoverTerm == next.term();
   }
 
   private String reason(Leader old, long nowNanos) {

@@ -5,6 +5,7 @@
 package io.github.election4j.core.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Leader;
@@ -42,6 +43,11 @@ class LeaderChangesTest {
     assertEquals(Optional.empty(), changes.onEvent(event, Cause.NONE, nanos(millis)));
   }
 
+  private void answerVote(String candidate, long term, Optional<Release> release) {
+    RequestHeader header = new RequestHeader(new Sender(candidate, 1, 77), term, 1);
+    changes.onVoteAnswered(new PeerRequest.VoteRequest(header, Configuration.NONE, 1, release));
+  }
+
   private void followB() {
     assertEquals("'b' is the leader of term 1.", elect("b", 1, 0));
     silence.onHeard(1, nanos(1_000));
@@ -55,6 +61,7 @@ class LeaderChangesTest {
     followB();
     changes.onEvidence("c", Evidence.CONNECT_REFUSED, nanos(1_010));
     forget(1_200);
+    answerVote("c", 2, Optional.empty());
     assertEquals(
         "'c' is the leader of term 2, after 1.3 s without a known leader. Failover from 'b': its"
             + " heartbeats stopped (last heartbeat 1.5 s ago). By default, work resumes once the"
@@ -84,6 +91,7 @@ class LeaderChangesTest {
   void refuted() {
     followB();
     changes.onEvidence("b", Evidence.CONNECTION_ENDED, nanos(900));
+    answerVote("c", 2, Optional.empty());
     assertEquals(
         "'c' is the leader of term 2, after 0 ms without a known leader. Failover from 'b': another"
             + " election began (last heartbeat 20 ms ago). By default, work resumes once the old"
@@ -111,22 +119,52 @@ class LeaderChangesTest {
     String line =
         "'%s' is the leader of term %d, after 0 ms without a known leader. Hand-over from '%s'.";
     followB();
-    changes.onGranted(
-        new PeerRequest.VoteRequest(
-            new RequestHeader(new Sender("c", 1, 77), 2, 1),
-            Configuration.NONE,
-            1,
-            Optional.of(new Release("b", 1))));
+    answerVote("c", 2, Optional.of(new Release("b", 1)));
     assertEquals(line.formatted("c", 2, "b"), elect("c", 2, 1_010));
     changes.onEvent(
         new ElectionEvent.RoleChanged(2, Role.FOLLOWER, Role.CANDIDATE, ""), Cause.HAND_OVER, 0);
     assertEquals(line.formatted("a", 3, "c"), elect("a", 3, 1_020));
     changes.onEvent(new ElectionEvent.LeadershipLost(3, "it hands over"), Cause.RESIGNED, 0);
     assertEquals(line.formatted("b", 4, "a"), elect("b", 4, 1_030));
+    answerVote("c", 5, Optional.empty());
     assertEquals(
         "'c' is the leader of term 5, after 0 ms without a known leader. Failover from 'b': none of"
             + " its heartbeats arrived. By default, work resumes once the old lease has ended.",
         elect("c", 5, 1_040));
+  }
+
+  @Test
+  @DisplayName(
+      "A member that was not asked for its vote logs no failover, even if the previous leader has"
+          + " closed its connection")
+  void notAsked() {
+    followB();
+    changes.onEvidence("b", Evidence.CONNECTION_ENDED, nanos(1_010));
+    assertEquals(
+        "'c' is the leader of term 2, after 0 ms without a known leader. The previous leader was"
+            + " 'b': its connection was lost (last heartbeat 20 ms ago).",
+        elect("c", 2, 1_020));
+  }
+
+  @Test
+  @DisplayName(
+      "A request for a vote in another term than the new leader's is no sign of a failover")
+  void otherElection() {
+    followB();
+    answerVote("d", 2, Optional.empty());
+    String line = elect("c", 3, 1_020);
+    assertTrue(line.contains("The previous leader was 'b'"), line);
+  }
+
+  @Test
+  @DisplayName("A vote that is answered after its hand-over does not hide the next failover")
+  void lateAnswer() {
+    followB();
+    elect("c", 2, 1_010);
+    answerVote("c", 2, Optional.of(new Release("b", 1)));
+    answerVote("d", 3, Optional.empty());
+    String line = elect("d", 3, 2_500);
+    assertTrue(line.contains("Failover from 'c'"), line);
   }
 
   @Test
