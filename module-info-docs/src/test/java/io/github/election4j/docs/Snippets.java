@@ -29,15 +29,22 @@ final class Snippets {
       import io.github.election4j.*;
       import io.github.election4j.docs.Surroundings;
       import io.github.election4j.spi.*;
-      import io.github.election4j.transport.inmemory.*;
-      import io.github.election4j.transport.socket.*;
       import java.nio.file.*;
       import java.time.*;
       import java.util.*;
       import java.util.concurrent.*;
+      """;
+
+  /** Further such imports, which compile only with all of this module's dependencies. */
+  private static final String TRANSPORT_AND_TEST_IMPORTS =
+      """
+      import io.github.election4j.transport.inmemory.*;
+      import io.github.election4j.transport.socket.*;
       import org.junit.jupiter.api.*;
       import static org.junit.jupiter.api.Assertions.*;
       """;
+
+  static final Pattern MODULE = Pattern.compile("(?m)^module ");
 
   private static final Pattern PACKAGE = Pattern.compile("(?m)^package ");
   private static final Pattern TYPE = Pattern.compile("(?m)^[a-z ]*(?:class|record|enum) (\\w+)");
@@ -71,11 +78,21 @@ final class Snippets {
    * index.
    */
   static Path compile(Path folder, List<String> snippets) throws IOException {
+    return compile(folder, snippets, path(), TRANSPORT_AND_TEST_IMPORTS);
+  }
+
+  /**
+   * Compiles the snippets with only {@code path}, which must include {@link Surroundings}. If a
+   * snippet is a module descriptor, {@code path} is the module path.
+   */
+  static Path compile(Path folder, List<String> snippets, String path, String furtherImports)
+      throws IOException {
     Path classes = folder.resolve("classes");
+    boolean modular = snippets.stream().anyMatch(MODULE.asPredicate());
     List<String> words = new ArrayList<>(List.of("-proc:none", "-Xlint:none", "-d"));
-    words.addAll(List.of(classes.toString(), "-cp", path()));
+    words.addAll(List.of(classes.toString(), modular ? "--module-path" : "-cp", path));
     for (int index = 0; index < snippets.size(); index++) {
-      words.add(write(folder, "Snippet" + index, snippets.get(index)).toString());
+      words.add(write(folder, "Snippet" + index, snippets.get(index), furtherImports).toString());
     }
     StringWriter said = new StringWriter();
     PrintWriter writer = new PrintWriter(said);
@@ -84,14 +101,18 @@ final class Snippets {
     return classes;
   }
 
-  private static String path() {
+  static String path() {
     return System.getProperty("jdk.module.path", "")
         + File.pathSeparator
         + System.getProperty("java.class.path", "");
   }
 
   /** A file as it stands; of anything less, what makes a file of it. */
-  private static Path write(Path folder, String name, String text) throws IOException {
+  private static Path write(Path folder, String name, String text, String furtherImports)
+      throws IOException {
+    if (MODULE.matcher(text).find()) {
+      return Files.writeString(folder.resolve("module-info.java"), text);
+    }
     Matcher type = TYPE.matcher(text);
     if (PACKAGE.matcher(text).find() && type.find()) {
       Path place = Files.createDirectory(folder.resolve(name));
@@ -104,7 +125,7 @@ final class Snippets {
         folder.resolve(name + ".java"),
         "package snippets;\n%s%spublic class %s extends Surroundings {\n%s}\n"
             .formatted(
-                IMPORTS,
+                IMPORTS + furtherImports,
                 imports,
                 name,
                 MEMBER.matcher(code).matches()

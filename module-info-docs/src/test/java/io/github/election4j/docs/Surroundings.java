@@ -47,6 +47,8 @@ public abstract class Surroundings {
 
   protected void cleanUp(long term) {}
 
+  protected void scheduleJobs(Election member) {}
+
   protected String nextBatch() {
     return "batch";
   }
