@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.console;
 
+import io.github.election4j.internal.settings.Settings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -63,8 +64,10 @@ public abstract class Subcommand {
    * Warns of a setting's variable that this subcommand does not read. A refusal would break probes
    * and queries that share their environment with a Java service.
    */
-  protected void onUnreadVariable(String message, Arguments arguments) {
-    arguments.warn(message);
+  protected void onUnreadVariable(Options.Option option, String message, Arguments arguments) {
+    if (Settings.named(option.name()).isPresent()) {
+      arguments.warn(message);
+    }
   }
 
   public abstract int run(Arguments arguments, Terminal terminal)

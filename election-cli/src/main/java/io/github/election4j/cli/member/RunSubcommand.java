@@ -12,6 +12,7 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.cli.console.Arguments;
 import io.github.election4j.cli.console.GroupNames;
 import io.github.election4j.cli.console.LineQueue;
+import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.OptionsFile;
 import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Terminal;
@@ -52,11 +53,12 @@ public final class RunSubcommand extends Subcommand {
   }
 
   /**
-   * Refuses the variable, because a member must not start without a setting that the user gave.
-   * Without {@code joining}, for example, it would bootstrap a second cluster.
+   * Refuses the variable, because a member must not start without an option that the user gave.
+   * Without {@code joining}, for example, it would bootstrap a second cluster, and without {@code
+   * groups} it would run in the group "default".
    */
   @Override
-  protected void onUnreadVariable(String message, Arguments arguments) {
+  protected void onUnreadVariable(Options.Option option, String message, Arguments arguments) {
     arguments.addFault(message + ", or unset the variable");
   }
 

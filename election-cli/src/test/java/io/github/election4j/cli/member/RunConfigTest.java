@@ -335,6 +335,34 @@ class RunConfigTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"ELECTION_GROUPS, --groups", "ELECTION_RESTART, --restart", "ELECTION_JSON, --json"})
+  @DisplayName("election run refuses the variable of an option that only the command has")
+  void variableOfOwnOption(String variable, String option) throws Exception {
+    Files.writeString(file, "id = a\nmember = a=127.0.0.1:1\nstate = v\n");
+
+    assertEquals(2, check(Map.of(variable, "x")));
+
+    String text = messages.toString(StandardCharsets.UTF_8);
+    assertTrue(text.contains(variable) && text.contains(option), text);
+  }
+
+  @Test
+  @DisplayName("election run refuses ELECTION_CONFIG, instead of starting without that file")
+  void configVariable() throws Exception {
+    CommandLine command =
+        new CommandLine(
+            List.of(new RunSubcommand()),
+            new Terminal(output, messages),
+            Map.of("ELECTION_CONFIG", file.toString()));
+    List<String> words = List.of("run", "--check", "--replicas=127.0.0.1:1,127.0.0.1:2");
+
+    assertEquals(2, Commands.run(command, words));
+
+    String text = messages.toString(StandardCharsets.UTF_8);
+    assertTrue(text.contains("ELECTION_CONFIG") && text.contains("--config"), text);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"one", "one,two"})
   @DisplayName("With ELECTION_JOINING, election run starts no member, and names each such variable")
   void joiningVariable(String groups) throws Exception {
@@ -362,6 +390,8 @@ class RunConfigTest {
         "ELECTION_SERVICE_HOST=10.0.0.1 ELECTION_SERVICE_PORT=7400 ELECTION_SERVICE_PORT_PEER=7400",
         "ELECTION_PORT=tcp://10.0.0.1:7400 ELECTION_PORT_7400_TCP_ADDR=10.0.0.1",
         "ELECTION_STATE_PORT=tcp://10.0.0.1:7400 ELECTION_TRANS_PORT=tcp://10.0.0.1:7400",
+        "ELECTION_VERSION=0.1.0",
+        "ELECTION_CONFIG=member.properties",
         "ELECTION_JOINING=",
         "ELECTION_LEASE=5s"
       })
