@@ -585,6 +585,30 @@ class GivenPropertiesTest {
         faults(builder("id=a", "member=a=h:1", "state=s", "tls-cert=a.pem")));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "TRUE"})
+  @DisplayName("A transport without the setting ignores trusted-network=true")
+  void trustedNetwork(String value) {
+    ElectionBuilder builder =
+        builder("id=a", "member=a=h:1,b=h:2", "state=s", "trusted-network=" + value);
+
+    assertEquals("a", plan(builder).self().id());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "false | trusted-network is false; transport 'plain' does not support it",
+        "maybe | trusted-network is 'maybe'; expected true or false"
+      })
+  @DisplayName("A transport without the setting refuses any other value of trusted-network")
+  void untrustedNetwork(String value, String fault) {
+    assertEquals(
+        List.of(fault),
+        faults(builder("id=a", "member=a=h:1,b=h:2", "state=s", "trusted-network=" + value)));
+  }
+
   @Test
   @DisplayName(
       "If the transport refuses an address, the error message contains the property key that"

@@ -50,6 +50,7 @@ class SpelledKeysTest {
           Map.entry("", "true"),
           Map.entry("eligible", "false"),
           Map.entry("rehearse", "false"),
+          Map.entry("trusted-network", "false"),
           Map.entry("hand-over-on-shutdown", "false"),
           Map.entry("ID", "a"),
           Map.entry("ID=HOST:PORT", "a=h:1,b=h:2"),

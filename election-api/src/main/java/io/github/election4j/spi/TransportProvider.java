@@ -6,6 +6,7 @@ package io.github.election4j.spi;
 
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.internal.settings.Setting;
+import io.github.election4j.internal.settings.SettingValues;
 import io.github.election4j.internal.settings.Settings;
 import java.io.IOException;
 import java.util.Collection;
@@ -104,11 +105,11 @@ public interface TransportProvider {
    * Applies the properties that belong to this transport. A builder that was {@linkplain
    * io.github.election4j.Election#builderFrom(java.util.function.Function) made from properties}
    * calls this method before anything is opened, and so does the {@code election} command. May
-   * block to read files. The default implementation does not support any properties, and rejects
-   * {@code bind}, {@code trusted-network} and the TLS properties, so that they are not silently
-   * ignored. An override that does not support these properties should therefore also call the
-   * default implementation, for example as {@code ByteTransport.super.withProperties(properties,
-   * groups)}.
+   * block to read files. The default implementation does not support any properties. It ignores
+   * {@code trusted-network=true}, which asks for no protection. It rejects {@code bind}, {@code
+   * trusted-network=false} and the TLS properties, so that they are not silently ignored. An
+   * override that does not support these properties should therefore also call the default
+   * implementation, for example as {@code ByteTransport.super.withProperties(properties, groups)}.
    *
    * @param properties all of the member's properties; report errors to this source; not null
    * @param groups the groups in which the member will use the transport; not null
@@ -116,11 +117,17 @@ public interface TransportProvider {
    *     provider is never modified
    */
   default TransportProvider withProperties(PropertySource properties, Collection<String> groups) {
+    String unsupported = "transport '" + name() + "' does not support it";
     for (Setting setting : Settings.ALL) {
+      String key = setting.key();
       boolean ofTransport =
           setting.kind() == Setting.Kind.TRANSPORT || setting.kind() == Setting.Kind.TLS;
-      if (ofTransport && properties.has(setting.key())) {
-        properties.refuse(setting.key(), "given", "transport '" + name() + "' does not support it");
+      if (key.equals("trusted-network")) {
+        if (!properties.read(key, SettingValues::flag).orElse(true)) {
+          properties.refuse(key, "false", unsupported);
+        }
+      } else if (ofTransport && properties.has(key)) {
+        properties.refuse(key, "given", unsupported);
       }
     }
     return this;
