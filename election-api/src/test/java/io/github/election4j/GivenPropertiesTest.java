@@ -197,7 +197,8 @@ class GivenPropertiesTest {
         "tls=true | TLS is on if tls-cert is given",
         "ssl.enabled=true | TLS is on if tls-cert is given",
         "minElectionTimeout=1s | MIN..MAX",
-        "tls-key=-----BEGIN PRIVATE KEY----- SECRET -----END | not its content"
+        "tls-key=-----BEGIN PRIVATE KEY----- SECRET -----END | not its content",
+        "tls-ca=-----BEGIN PRIVATE KEY----- SECRET -----END | not its content"
       })
   @DisplayName(
       "builderFrom() refuses a setting in an unsupported form without revealing secrets in the"

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -122,6 +123,23 @@ class ElectionAutoConfigurationTest {
         assertThrows(
             RuntimeException.class, () -> run(file + "election.trusted-network=true", "").close());
     assertInstanceOf(BindException.class, NestedExceptionUtils.getMostSpecificCause(failure));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"CERT", "KEY", "CA"})
+  @DisplayName("A key in Base64 in place of a TLS file is refused, and no exception shows it")
+  void encodedKey(String setting) {
+    String key = "LS0tLS1CRUdJTiBQUklWQVRFIEtFWS0tLS0tCk1JR0hBZ0VBTUJNR0J5cUdTTTQ5";
+    variables.put("ELECTION_TLS_CERT", "cluster.pem");
+    variables.put("ELECTION_TLS_" + setting, key);
+
+    Exception refusal = assertThrows(RuntimeException.class, () -> run(list(3), "").close());
+
+    String messages =
+        Stream.<Throwable>iterate(refusal, Objects::nonNull, Throwable::getCause)
+            .toList()
+            .toString();
+    assertTrue(messages.contains("not its content") && !messages.contains(key), messages);
   }
 
   /** Serves an address without a port, and reaches nobody. */

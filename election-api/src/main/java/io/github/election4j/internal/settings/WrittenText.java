@@ -6,6 +6,7 @@ package io.github.election4j.internal.settings;
 
 import java.io.File;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -103,7 +104,7 @@ public final class WrittenText {
    * include such a value.
    */
   public static boolean mayBeSecret(String key) {
-    return key.equals("tls-password") || key.equals("tls-key") || key.equals("tls-cert");
+    return Set.of("tls-cert", "tls-key", "tls-ca", "tls-password").contains(key);
   }
 
   /**

@@ -14,10 +14,14 @@ import io.github.election4j.testkit.TestAuthority;
 import io.github.election4j.transport.socket.SocketTls;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -39,7 +43,11 @@ class TlsOptionsTest {
   }
 
   private static void assertRefused(String entry, String... words) {
-    UsageException refused = assertThrows(UsageException.class, () -> read(Map.of(), words));
+    assertRefused(entry, Map.of(), words);
+  }
+
+  private static void assertRefused(String entry, Map<String, String> variables, String... words) {
+    UsageException refused = assertThrows(UsageException.class, () -> read(variables, words));
     assertWording("TLS: " + entry, refused.getMessage());
   }
 
@@ -167,5 +175,26 @@ class TlsOptionsTest {
         assertThrows(
             UsageException.class, () -> read(Map.of(), "--tls-cert=" + pair, "--tls-ca=" + pair));
     assertWording("TLS: escaped line breaks", refused.getMessage());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cert", "key", "ca"})
+  @DisplayName("A key in Base64 is refused as an option and as a variable, and is not shown")
+  void encodedKey(String setting) throws Exception {
+    String pem = TestAuthority.named("ours").issue("election://g/a").keyPem();
+    String key = Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
+    Map<String, String> variables = new HashMap<>(Map.of("ELECTION_TLS_CERT", "a.pem"));
+
+    assertRefused("key as --tls-" + setting, variables, "--tls-" + setting, key);
+    variables.put("ELECTION_TLS_" + setting.toUpperCase(Locale.ROOT), key);
+    assertRefused("key as the variable of tls-" + setting, variables);
+  }
+
+  @Test
+  @DisplayName("A key is not shown if the shell has split it, or if a carriage return follows it")
+  void keyAmongWords() {
+    assertRefused("split key", "--tls-key", "SECRET1", "SECRET2");
+    assertRefused("key with a carriage return", "--tls-key", "SECRET\r");
+    assertRefused("key with a carriage return", "--tls-key=SECRET\r");
   }
 }

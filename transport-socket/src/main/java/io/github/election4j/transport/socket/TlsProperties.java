@@ -6,6 +6,7 @@ package io.github.election4j.transport.socket;
 
 import io.github.election4j.spi.PropertySource;
 import io.github.election4j.spi.PropertyValues;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -27,6 +28,9 @@ record TlsProperties(PropertySource properties) {
   private static final String PIN = "tls-pin";
   private static final int MAX_PASSWORD_BYTES = 1_024;
 
+  /** A key of 256 bits has at least this many characters in any encoding in printable ASCII. */
+  private static final int MIN_KEY_LENGTH = 39;
+
   /** Empty without any of the properties, and after a fault. */
   Optional<SocketTls> read() {
     if (Stream.of(CERTIFICATE, KEY, PASSWORD, AUTHORITY, PIN).noneMatch(properties::has)) {
@@ -36,7 +40,7 @@ record TlsProperties(PropertySource properties) {
       properties.missing(
           CERTIFICATE, "expected a certificate, because another TLS setting is given");
     }
-    if (refuseContent(CERTIFICATE) || refuseContent(KEY)) {
+    if (refuseContent(CERTIFICATE) || refuseContent(KEY) || refuseContent(AUTHORITY)) {
       return Optional.empty();
     }
     return properties.read(CERTIFICATE, PropertyValues::file).flatMap(this::read);
@@ -44,15 +48,26 @@ record TlsProperties(PropertySource properties) {
 
   /** Any other message would show the value, which may be a private key. */
   private boolean refuseContent(String key) {
-    boolean isContent =
-        properties
-            .value(key)
-            .filter(text -> text.contains("-----BEGIN") || text.matches("M[A-Za-z0-9+/=\\s]{60,}+"))
-            .isPresent();
+    boolean isContent = properties.value(key).filter(TlsProperties::mayBeContent).isPresent();
     if (isContent) {
-      properties.refuse(key, "not a path", "expected the path of a file, not its content");
+      properties.refuse(
+          key,
+          "not a readable file",
+          "expected the path of a file, not its content. The value is not shown, because it may"
+              + " be a private key");
     }
     return isContent;
+  }
+
+  /**
+   * Whether {@code text} is long enough for a key, not counting a leading path that exists. The
+   * length decides, because no pattern recognizes every encoding of a key.
+   */
+  private static boolean mayBeContent(String text) {
+    return text.length() >= MIN_KEY_LENGTH
+        && Stream.iterate(new File(text), Objects::nonNull, File::getParentFile)
+            .takeWhile(leading -> text.length() - leading.getPath().length() < MIN_KEY_LENGTH)
+            .noneMatch(File::exists);
   }
 
   private Optional<SocketTls> read(Path certificate) {
