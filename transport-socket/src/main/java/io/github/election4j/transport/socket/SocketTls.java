@@ -28,8 +28,8 @@ import javax.net.ssl.SSLContext;
  * Alternatively, an {@link SSLContext} provides both.
  *
  * <p>Given neither authorities nor pins, a self-signed certificate is its own authority, so all
- * members can share one file. A renewed certificate with the same key and subject works beside the
- * old one.
+ * members can share one file. A renewed certificate with the same key works beside the old one,
+ * even with another subject.
  *
  * <p>A certificate identifies its owner by its subject alternative names:
  *
@@ -53,8 +53,9 @@ import javax.net.ssl.SSLContext;
  * DNS names. A process with several groups needs a URI for each group, unless it uses DNS names.
  * The JDK refuses certificates above 32 KiB, which is about 1,300 short names, unless {@code
  * jdk.tls.maxHandshakeMessageSize} allows more. With an {@link SSLContext} on JDK 21, that limit
- * covers the certificates of both sides together. If a member's certificate has an extended key
- * usage, that usage must allow both {@code serverAuth} and {@code clientAuth}.
+ * covers the certificates of both sides together. If an authority has issued a member's certificate
+ * with an extended key usage, that usage must allow both {@code serverAuth} and {@code clientAuth},
+ * or the member does not start. Pinned and self-signed certificates may have any usage.
  *
  * <p>A chain expires with its earliest certificate, which may be an intermediate. The JDK does not
  * check the dates of trusted authorities, so an authority is trusted until you remove it. With
@@ -103,9 +104,9 @@ public final class SocketTls {
 
   /**
    * Checks the certificate of a member, as {@code election run --check} does. The certificate must
-   * identify the member, must allow both client and server authentication, and must not have
-   * expired. Unless pins are used, the intermediate certificates in its chain must not have expired
-   * either. Blocks to read the files.
+   * identify the member, and must not have expired. Unless pins are used, the intermediate
+   * certificates in its chain must not have expired either, and a certificate from an authority
+   * must allow both client and server authentication. Blocks to read the files.
    *
    * <p>Does not check whether the peers trust the certificate, or whether its validity has begun.
    * An {@link SSLContext} is not checked.
@@ -116,7 +117,7 @@ public final class SocketTls {
    * @since 0.1
    */
   public void requireUsableBy(String group, String memberId) throws IOException {
-    config.read(List.of(new Hello(group, memberId, 0))).requireBothUses();
+    config.read(List.of(new Hello(group, memberId, 0)));
   }
 
   /**
@@ -302,7 +303,7 @@ public final class SocketTls {
 
     private TlsConfig.Source<Keys> source() {
       if (context.isPresent()) {
-        Keys given = new Keys(context.get(), List.of());
+        Keys given = new Keys(context.get(), List.of(), false);
         return () -> given;
       }
       TlsConfig.Source<KeyPairFile.KeyPair> own = keys.orElseThrow();

@@ -111,7 +111,7 @@ class SharedPortTlsTest {
             IOException.class, () -> Node.serve(there.getFirst().provider, "group-9", second, 1));
 
     assertTrue(called.getMessage().contains("expected election://group-9/b"), called::getMessage);
-    assertTrue(started.getMessage().contains("expected election://group-9/b"), started::getMessage);
+    assertTrue(started.getMessage().contains("but not the group 'group-9'"), started::getMessage);
     assertEquals(3, here.getFirst().call(second, 3));
   }
 

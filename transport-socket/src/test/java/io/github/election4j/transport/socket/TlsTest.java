@@ -175,7 +175,7 @@ class TlsTest {
     IOException unusable =
         assertThrows(IOException.class, () -> TlsMember.with("10.0.0.1:7400", foreign));
     assertTrue(
-        unusable.getMessage().contains("or election://test/* for all replicas"),
+        unusable.getMessage().contains("but not the group 'test'; expected election://test/* or"),
         unusable::getMessage);
 
     // A user's context is not checked at the start, so only the other side can refuse it.
@@ -404,7 +404,7 @@ class TlsTest {
   void warnsOfExpiryAndExportsIt() throws Exception {
     Validity validity = new Validity(-(5 << 20), 40 * 86_400);
     TestAuthority.Issued issued = authority.issue(validity, uri("a"));
-    Keys context = new Keys(contextOf(issued), List.of(issued.certificate()));
+    Keys context = new Keys(contextOf(issued), List.of(issued.certificate()), false);
     Instant end = issued.certificate().getNotAfter().toInstant();
     Instant now = end.minus(Duration.ofDays(40));
     Map<Integer, String> told = new TreeMap<>();

@@ -129,9 +129,21 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
 
   static String describe(X509Certificate certificate) {
     List<String> texts = names(certificate).stream().map(Name::text).toList();
-    if (texts.isEmpty()) {
-      return "nobody";
-    }
+    return texts.isEmpty() ? "nobody" : abridge(texts);
+  }
+
+  /** The groups in a certificate's URIs, in their order, for messages. */
+  static List<String> groups(X509Certificate certificate) {
+    return names(certificate).stream()
+        .map(name -> NAME.matcher(name.text()))
+        .filter(Matcher::matches)
+        .flatMap(uri -> decode(uri.group(1)).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Joins the first {@link #MAX_SHOWN} texts into one line. */
+  static String abridge(List<String> texts) {
     String shown = String.join(", ", texts.subList(0, Math.min(MAX_SHOWN, texts.size())));
     return PlainText.line(texts.size() > MAX_SHOWN ? shown + ", ..." : shown);
   }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.MessageDigest;
+import java.security.PublicKey;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.CertificateException;
@@ -38,15 +39,49 @@ public final class PeerCheck implements X509TrustManager {
   private final List<X509Certificate> anchors;
   private final Set<String> pins;
 
+  /** The key that all members share; present only if this side is its own authority. */
+  private final Optional<PublicKey> sharedKey;
+
   private PeerCheck(
-      Optional<X509TrustManager> authorities, List<X509Certificate> anchors, Set<String> pins) {
+      Optional<X509TrustManager> authorities,
+      List<X509Certificate> anchors,
+      Set<String> pins,
+      Optional<PublicKey> sharedKey) {
     this.authorities = authorities;
     this.anchors = anchors;
     this.pins = pins;
+    this.sharedKey = sharedKey;
   }
 
   /** Trusts the certificates that these authorities have issued. */
   public static PeerCheck authorities(List<X509Certificate> authorities)
+      throws GeneralSecurityException, IOException {
+    return new PeerCheck(
+        Optional.of(trustManager(authorities)), authorities, Set.of(), Optional.empty());
+  }
+
+  /**
+   * Trusts this side's self-signed certificate as an authority. Also trusts every certificate with
+   * the same key, because the JDK rejects a renewal if the subject has changed, or if the old
+   * certificate is not marked as an authority.
+   */
+  public static PeerCheck ownAuthority(X509Certificate own)
+      throws GeneralSecurityException, IOException {
+    if (!isSelfSigned(own)) {
+      throw new IOException(
+          "the certificate is not self-signed; expected its authority, or a pin for each peer");
+    }
+    List<X509Certificate> anchors = List.of(own);
+    return new PeerCheck(
+        Optional.of(trustManager(anchors)), anchors, Set.of(), Optional.of(own.getPublicKey()));
+  }
+
+  /** Trusts these certificates and no other. */
+  public static PeerCheck pins(Set<String> pins) {
+    return new PeerCheck(Optional.empty(), List.of(), pins, Optional.empty());
+  }
+
+  private static X509TrustManager trustManager(List<X509Certificate> authorities)
       throws GeneralSecurityException, IOException {
     KeyStore anchors = KeyStore.getInstance("PKCS12");
     anchors.load(null, null);
@@ -55,26 +90,16 @@ public final class PeerCheck implements X509TrustManager {
     }
     TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
     factory.init(anchors);
-    return new PeerCheck(
-        Optional.of((X509TrustManager) factory.getTrustManagers()[0]), authorities, Set.of());
+    return (X509TrustManager) factory.getTrustManagers()[0];
   }
 
-  /** Trusts this side's self-signed certificate as an authority, and so also its renewals. */
-  public static PeerCheck ownAuthority(X509Certificate own)
-      throws GeneralSecurityException, IOException {
+  private static boolean isSelfSigned(X509Certificate certificate) {
     try {
-      own.verify(own.getPublicKey());
+      certificate.verify(certificate.getPublicKey());
+      return true;
     } catch (GeneralSecurityException signedByAnother) {
-      throw new IOException(
-          "the certificate is not self-signed; expected its authority, or a pin for each peer",
-          signedByAnother);
+      return false;
     }
-    return authorities(List.of(own));
-  }
-
-  /** Trusts these certificates and no other. */
-  public static PeerCheck pins(Set<String> pins) {
-    return new PeerCheck(Optional.empty(), List.of(), pins);
   }
 
   /**
@@ -97,9 +122,19 @@ public final class PeerCheck implements X509TrustManager {
       X509Certificate link, List<X509Certificate> among) {
     return among.stream()
         .filter(other -> other.getSubjectX500Principal().equals(link.getSubjectX500Principal()))
-        .filter(
-            other ->
-                Arrays.equals(other.getPublicKey().getEncoded(), link.getPublicKey().getEncoded()));
+        .filter(other -> hasKey(other, link.getPublicKey()));
+  }
+
+  private static boolean hasKey(X509Certificate certificate, PublicKey key) {
+    return Arrays.equals(certificate.getPublicKey().getEncoded(), key.getEncoded());
+  }
+
+  /**
+   * Whether peers check the extended key usage of this side's certificate. They do not if they
+   * trust the certificate itself: by a pin, or as an authority.
+   */
+  boolean isUsageChecked(X509Certificate own) {
+    return authorities.isPresent() && !anchors.contains(own) && !isSelfSigned(own);
   }
 
   static Instant end(X509Certificate certificate) {
@@ -132,6 +167,11 @@ public final class PeerCheck implements X509TrustManager {
       throw new CertificateException(
           "its certificate has the fingerprint %s; expected one of the pinned fingerprints"
               .formatted(fingerprint(chain[0])));
+    }
+    // Safety: the handshake proves that the peer holds the private key, with which it could sign
+    // any certificate anyway. The holder of a key that an authority has certified could not.
+    if (sharedKey.filter(key -> hasKey(chain[0], key)).isPresent()) {
+      return;
     }
     try {
       if (authorities.isPresent() && ofClient) {
