@@ -21,6 +21,7 @@ import io.github.election4j.transport.socket.tls.KeyPairFile;
 import io.github.election4j.transport.socket.tls.Keys;
 import io.github.election4j.transport.socket.tls.OwnKey;
 import io.github.election4j.transport.socket.tls.PeerCheck;
+import io.github.election4j.transport.socket.wiring.PortInternals;
 import io.github.election4j.wire.ControlRequest.StatusRequest;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
@@ -433,5 +434,42 @@ class TlsTest {
         "the certificate names election://test/b; expected election://test/a among its subject's"
             + " alternative names",
         refused.getMessage());
+    IOException ofReplica =
+        assertThrows(IOException.class, () -> TlsMember.with("10.0.0.1:7400", other));
+    assertTrue(
+        ofReplica.getMessage().endsWith("or election://test/* for all replicas"),
+        ofReplica::getMessage);
+  }
+
+  @Test
+  @DisplayName("A member whose certificate is for other groups is told these groups and its own")
+  void certificateOfOtherGroups() throws Exception {
+    SocketTls other = tls("a", "election://x/*", "election://x?role=operator", "election://y/a");
+    IOException refused = assertThrows(IOException.class, () -> TlsMember.with("a", other));
+    assertEquals(
+        "the certificate names the groups 'x', 'y', but not the group 'test'; expected"
+            + " election://test/* or election://test/a among its subject's alternative names."
+            + " Create a certificate with one of these names, or correct the group",
+        refused.getMessage());
+  }
+
+  @Test
+  @DisplayName("Neither side warns of a handshake that ends after the port's last member has left")
+  void closeDuringHandshake() throws Exception {
+    TlsMember a = serve("a");
+    TlsMember b = serve("b");
+    assertEquals(1, serve("c").node.call(a.member(), 1)); // The port accepts connections.
+
+    PortInternals.remove(a.node.transport);
+    try {
+      assertThrows(IOException.class, () -> b.node.call(a.member(), 2));
+      // The loop reports closed connections in order, so the first has been reported after this.
+      assertThrows(IOException.class, () -> serve("d").node.call(a.member(), 3));
+    } finally {
+      PortInternals.restore(a.node.transport);
+    }
+
+    assertEquals(List.of(), a.lines);
+    assertEquals(List.of(), b.lines);
   }
 }

@@ -121,7 +121,7 @@ abstract class Connection implements ChannelHandler, FrameSender {
   // The callbacks run on the event loop.
 
   /** Frames can pass, and {@link #proof} is known. Called once, before the first frame. */
-  abstract void onReadyForHello() throws ProtocolException;
+  abstract void onReadyForHello() throws IOException;
 
   /** Handles a frame without blocking. An exception closes the connection. */
   abstract void onFrame(Frame frame) throws IOException;
