@@ -1,5 +1,6 @@
 # Tries three persistent members on one machine. Send admin commands with `docker compose exec` in the leader's container.
 # First create cluster.pem as in guide/tls.md, and let user 1000 read it.
+# To renew cluster.pem, overwrite it with cp. A running container never sees a file that mv has put in its place.
 # In production, run one container on each machine, with --network host.
 # Do not publish the port unless --allow-admin is tls or none: rootless Podman forwards remote callers from the container's
 # own address, so they could send admin commands.

@@ -1,5 +1,6 @@
 # Replicas of the Dockerfile's image: docker compose --file replicas.yaml up --scale report=3
 # First create cluster.pem as in guide/tls.md, for the group report.PROJECT, and let user 1000 read it.
+# To renew cluster.pem, overwrite it with cp. A running container never sees a file that mv has put in its place.
 # The staleness of 2 s is safe only under the conditions in guide/platforms.md. The command itself caches an address for 1 s.
 services:
   report:

@@ -99,8 +99,9 @@ class TlsGuideProcessTest {
     shell.run(export + status);
 
     Path renewed = Files.createDirectory(folder.resolve("renewed"));
-    String added = Manual.certificateCommand((groups + ",added").split(",", -1));
-    new Shell(renewed).run(added.replaceFirst("-newkey ec -pkeyopt \\S+", "-key ../cluster.pem"));
+    shell.run(Manual.renewalCommand((groups + ",added").split(",", -1)));
+    assertEquals("600\n", shell.run("stat -c %a renewed.pem"));
+    Files.move(folder.resolve("renewed.pem"), renewed.resolve("cluster.pem"));
     members.get("c").close();
     start("c", renewed, export + "exec " + lines.get(1));
     shell.run(export + status);

@@ -322,7 +322,7 @@ class RecipesTest {
       "The environment variables in the manual's systemd unit and Compose file start a member")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh and openssl")
   void variables(String language, String prefix) throws Exception {
-    String create = MarkdownBlock.find(Path.of("guide/tls.md"), "openssl req").text();
+    String create = MarkdownBlock.find(Path.of("guide/tls.md"), "-newkey").text();
     run(language.equals("yaml") ? create.replace("//default/", "//report.shop/") : create);
     String address = FreePorts.nextAddress();
     String unused = FreePorts.nextAddress();

@@ -45,8 +45,17 @@ public final class Manual {
 
   /** Returns the TLS guide's command that creates {@code cluster.pem}, for the given groups. */
   public static String certificateCommand(String... groups) throws IOException {
+    return forGroups(block("guide/tls.md", "-newkey"), groups);
+  }
+
+  /** Returns the TLS guide's command that creates {@code renewed.pem}, for the given groups. */
+  public static String renewalCommand(String... groups) throws IOException {
+    return forGroups(block("guide/tls.md", "renewed.pem"), groups);
+  }
+
+  private static String forGroups(String command, String... groups) {
     String names =
         String.join(",", Stream.of(groups).map("URI:election://%s/*"::formatted).toList());
-    return block("guide/tls.md", "openssl req").replace("URI:election://default/*", names);
+    return command.replace("URI:election://default/*", names);
   }
 }
