@@ -197,7 +197,8 @@ class GivenPropertiesTest {
         "tls=true | TLS is on if tls-cert is given",
         "ssl.enabled=true | TLS is on if tls-cert is given",
         "minElectionTimeout=1s | MIN..MAX",
-        "tls-key=-----BEGIN PRIVATE KEY----- SECRET -----END | not its content"
+        "tls-key=-----BEGIN PRIVATE KEY----- SECRET -----END | not its content",
+        "tls-ca=-----BEGIN PRIVATE KEY----- SECRET -----END | not its content"
       })
   @DisplayName(
       "builderFrom() refuses a setting in an unsupported form without revealing secrets in the"
@@ -590,6 +591,30 @@ class GivenPropertiesTest {
     assertEquals(
         List.of("tls-cert is given; transport 'plain' does not support it"),
         faults(builder("id=a", "member=a=h:1", "state=s", "tls-cert=a.pem")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "TRUE"})
+  @DisplayName("A transport without the setting ignores trusted-network=true")
+  void trustedNetwork(String value) {
+    ElectionBuilder builder =
+        builder("id=a", "member=a=h:1,b=h:2", "state=s", "trusted-network=" + value);
+
+    assertEquals("a", plan(builder).self().id());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "false | trusted-network is false; transport 'plain' does not support it",
+        "maybe | trusted-network is 'maybe'; expected true or false"
+      })
+  @DisplayName("A transport without the setting refuses any other value of trusted-network")
+  void untrustedNetwork(String value, String fault) {
+    assertEquals(
+        List.of(fault),
+        faults(builder("id=a", "member=a=h:1,b=h:2", "state=s", "trusted-network=" + value)));
   }
 
   @Test
