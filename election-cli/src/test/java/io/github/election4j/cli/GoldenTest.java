@@ -131,9 +131,9 @@ class GoldenTest {
       run --id a --member a=h:1 --state s --grace 16m --refused-means-dead -- job
       run --id a --member a=h:1 --state s --restart --
       run --id a --member a=h:1 --state s --grace 0s -- job x\uFFFDy
-      run --id a --member a=h:1 --state /s --activation elected --allow-admin none --check
+      run --id a --member a=127.0.0.1:1 --state /s --activation elected --allow-admin none --check
       run --id a --member a=h:1 --state s --config none.properties
-      run --id a --member a=h:1 --state /s --check --heartbeat 60ms --restart -- job x
+      run --id a --member a=127.0.0.1:1 --state /s --check --heartbeat 60ms --restart -- job x
       run --id a --member a=h:1 --state /s --check --timing wide --bind 127.0.0.1:1 --priority 0
       ELECTION_MEMBERS=a=h:1,b=h:2 ELECTION_GROUP=g election run --id a --state /s --check --activation elected
       run --id 10.0.0.1 --expect 3 --discover web:1 --state /s --trusted-network --check
@@ -148,7 +148,7 @@ class GoldenTest {
       run --id a --member a=h:1 --state s --replica-address h:1
       ELECTION_REPLICAS=h:1,h:2 ELECTION_REPLICA_ADDRESS=h:2 ELECTION_MINIMUM_FOUNDERS=2 ELECTION_REPLICA_ZONE=west election run --check
       ELECTION_MEMBERS=a=h:1 election run --replicas 127.0.0.1:1 --check
-      ELECTION_REPLICAS=3 ELECTION_REPLICA_ADDRESS=h:2 ELECTION_MINIMUM_FOUNDERS=2 ELECTION_REPLICA_ZONE=west election run --id a --member a=h:1 --state /s --first-term-from-clock --check
+      ELECTION_REPLICAS=3 ELECTION_REPLICA_ADDRESS=h:2 ELECTION_MINIMUM_FOUNDERS=2 ELECTION_REPLICA_ZONE=west election run --id a --member a=127.0.0.1:1 --state /s --first-term-from-clock --check
       status --replicas 3
       status --replicas h:1 --member a=h:1
       health --replicas 127.0.0.1:1,127.0.0.1:2

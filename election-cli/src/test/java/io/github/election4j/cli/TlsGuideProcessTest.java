@@ -135,7 +135,7 @@ class TlsGuideProcessTest {
     Files.writeString(folder.resolve("hosts"), "127.0.1.1 near\n192.0.2.1 far\n");
     String check =
         "ELECTION_JAVA_OPTIONS=-Djdk.net.hosts.file=hosts election run --check --id a --state state"
-            + " --member a=%s:7400";
+            + " --minimum-founders 1 --member a=%s:7400";
     Shell shell = new Shell(folder);
 
     shell.run(check.formatted("near"));

@@ -80,6 +80,7 @@ class JobAtShutdownTest {
     public static void main(String[] arguments) throws InterruptedException {
       Election election =
           Clusters.configure(Election.builder("a").member("a", "a"), Clusters.QUICK)
+              .minimumFounders(1)
               .transport(new DirectBytes())
               .stateDirectory(Path.of(arguments[0]))
               .taskGrace(Duration.ofSeconds(30))

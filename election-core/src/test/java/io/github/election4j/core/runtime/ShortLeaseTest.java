@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.runtime;
 
-
 import io.github.election4j.Election;
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;

@@ -97,6 +97,7 @@ class StarvedTest {
           Election.builder()
               .replicas("one")
               .replicaAddress("one")
+              .minimumFounders(1)
               .transport(new DirectBytes())
               .start();
       election.whileLeader(leadership -> StarvedProcess.Pin.touch());
