@@ -46,6 +46,24 @@ public final class LoggedLines {
     }
   }
 
+  /**
+   * Makes the log format each line at INFO, without printing it, until {@link #restoreLevel}. The
+   * log caches the logger's level, and would drop such lines until it has written another line.
+   */
+  public static void enableInfo() {
+    CORE.setLevel(Level.INFO);
+    CORE.setFilter(line -> false);
+    MemberLog.withoutMember().unfoldedWarning("The level has changed.");
+    MemberLog.flush(Await.TIMEOUT);
+  }
+
+  /** Undoes {@link #enableInfo}. */
+  public static void restoreLevel() {
+    MemberLog.flush(Await.TIMEOUT);
+    CORE.setLevel(null);
+    CORE.setFilter(null);
+  }
+
   /** Returns the core's logger. Its level decides which lines are written, and so recorded. */
   public static Logger coreLogger() {
     // The tests run inside the core's module, which does not require java.logging.

@@ -21,7 +21,6 @@ import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.ManualPlatform;
-import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerRequest.Release;
 import io.github.election4j.wire.PeerRequest.VoteRequest;
@@ -30,8 +29,6 @@ import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import java.util.Map;
 import java.util.Optional;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -54,7 +51,6 @@ class JoinedMemberLogTest {
   private final LeaseMargin margin = new LeaseMargin();
   private final MemberLog log = MemberLog.beforeStart("orders", "joined-under-test");
   private final LoggedLines lines = new LoggedLines(log);
-  private final Logger logger = LoggedLines.coreLogger();
   private final Monitor monitor =
       new Monitor(
           Member.of("c", "h:3"),
@@ -72,16 +68,13 @@ class JoinedMemberLogTest {
 
   @BeforeEach
   void followA() {
-    logger.setLevel(Level.INFO);
-    logger.setFilter(line -> false);
+    LoggedLines.enableInfo();
     elect("a", 1);
   }
 
   @AfterEach
   void restoreLog() {
-    MemberLog.flush(Await.TIMEOUT);
-    logger.setLevel(null);
-    logger.setFilter(null);
+    LoggedLines.restoreLevel();
   }
 
   private void elect(String id, long term) {
