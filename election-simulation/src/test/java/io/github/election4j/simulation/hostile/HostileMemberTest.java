@@ -45,5 +45,7 @@ class HostileMemberTest {
           + " the same time as another leader")
   void secondProcess() {
     Attack.runAll(4 * RUNS, seed -> new TwinRun(seed));
+    // The original's first restart does not reach the incarnation of its copy.
+    new TwinRun(1799180016933739L).run();
   }
 }

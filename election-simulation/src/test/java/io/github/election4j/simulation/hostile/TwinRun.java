@@ -152,14 +152,28 @@ final class TwinRun extends PlayedCluster {
       requireNobodyDeposed(leader);
     }
     supervised = true;
+    long incarnationOfCopy = second.sender().incarnation();
     second.crash();
     if (hasFailed(first)) {
-      first.crash();
-      first.start();
+      restartFirstAbove(incarnationOfCopy);
     }
     SimulatedNode last = awaitLeader("when there was one again, " + this);
     last.crash();
     awaitLeader("when '%s' had gone, %s".formatted(last.id(), this));
+  }
+
+  /**
+   * The peers must refuse a lower incarnation than the copy's, because that process may have
+   * forgotten a vote. One restart raises the incarnation by a random step, which can be too small.
+   */
+  private void restartFirstAbove(long incarnation) {
+    first.crash();
+    first.start();
+    while (first.sender().incarnation() <= incarnation) {
+      pass(UNIT);
+      first.crash();
+      first.start();
+    }
   }
 
   /** Returns the leader after the restart. */
