@@ -18,8 +18,10 @@ FIRST_LEADER_SECONDS = 5
 # Covers the longest election timeout and lease of stretched times, and the start of the program.
 CRASH_GAP_SECONDS = 8
 
-# After a crash, `election run` also waits 5 s for the previous leader's program.
-COMMAND_CRASH_GAP_SECONDS = CRASH_GAP_SECONDS + 5
+# Without a hand-over, `election run` waits this long for an earlier leader's program, even in a new cluster of replicas.
+PROGRAM_WAIT_SECONDS = 5
+
+COMMAND_CRASH_GAP_SECONDS = CRASH_GAP_SECONDS + PROGRAM_WAIT_SECONDS
 # A new cluster takes its first term from the clock, which adds this much in a second. A few elections add far less.
 NEW_CLUSTER_TERMS = 100
 
@@ -204,7 +206,7 @@ class Steps:
     def first_leader(self, name, action):
         """A bootstrap by pods that have all started anew."""
         began = self.take(action)
-        active = self.cluster.activity.first_after(began).first
+        active = self.cluster.activity.first_after(began).first - PROGRAM_WAIT_SECONDS
         pods = self.cluster.kubelet.running()
         # A process that starts after the leader has joined its cluster, and did not bootstrap it.
         election = active - max(at for pod in pods for at in pod.election_starts() if at < active)
