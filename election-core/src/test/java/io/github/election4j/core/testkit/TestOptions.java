@@ -11,7 +11,7 @@ import java.time.Duration;
 public final class TestOptions {
 
   /** A {@code minimumFounders} that lets a majority of any list bootstrap a cluster. */
-  public static final int MAJORITY = 1;
+  public static final int MAJORITY = StartOptions.QUORUM_OF_FOUNDERS;
 
   private TestOptions() {}
 
