@@ -69,6 +69,10 @@ final class LeaderDuties {
             nowNanos,
             Tenure.Stage.ELECTED);
     String voters = String.join(", ", candidate.round().granted());
+    // Each leader rewrites the configuration under its own term.
+    if (state.configuration().id().isNewerThan(ConfigurationId.FIRST)) {
+      state.recordPossibleLeader();
+    }
     state.durable.configure(underNewTerm());
     state.become(
         new Leader(
@@ -452,6 +456,7 @@ final class LeaderDuties {
     Tenure tenure = leading.tenure();
     if (isReadyToActivate(leading, nowNanos) && !state.isIneligibleReplica()) {
       state.updateRoleState(leading.with(tenure.with(Tenure.Stage.GAINED)));
+      state.recordLeadership();
       state.publishChanges();
       state.emit(new Effect.Announce(new ElectionEvent.LeadershipGained(state.term())));
     }

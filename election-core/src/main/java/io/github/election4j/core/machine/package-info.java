@@ -23,7 +23,7 @@
  *       LeaderContact}.
  *   <li><b>Lease:</b> {@code Lease}, {@code Promises}, {@code LeaderDuties}, {@code Quorum}, {@code
  *       ProgressTracker}, {@code LeaseRenewal}, {@code RepetitionRules}.
- *   <li><b>End of a leadership:</b> {@code HandOver}, {@code StepDown}.
+ *   <li><b>End of a leadership:</b> {@code HandOver}, {@code StepDown}, {@code Succession}.
  *   <li><b>Members:</b> {@code Reconfiguration*}, {@code ConfigurationInstaller}, {@code
  *       ReplicaRules}, {@code Recovery}.
  *   <li><b>First start:</b> {@code Bootstrap*}, {@code DiscoveredBootstrap}.

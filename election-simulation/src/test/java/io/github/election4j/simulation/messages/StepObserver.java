@@ -22,6 +22,7 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.checks.Exclusivity;
+import io.github.election4j.simulation.checks.Predecessors;
 import io.github.election4j.simulation.checks.ProcessChecks.EventOrder;
 import io.github.election4j.simulation.checks.Step;
 import io.github.election4j.simulation.messages.Cluster.World;
@@ -52,6 +53,7 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
   private final World world;
   private final Watch watch;
   private final ElectionMachine machine;
+  private final Predecessors.OfProcess predecessors;
 
   /** The order of events for the application. The {@link Watch} checks that of the machine. */
   private final EventOrder dispatched;
@@ -86,6 +88,7 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
     this.dispatched = new EventOrder(node.id());
     this.shown = machine.view();
     this.decided = shown;
+    this.predecessors = world.predecessors().newProcess(node.id(), shown.cluster().configuration());
   }
 
   // ---- from the transport
@@ -138,6 +141,7 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
         }
       }
       case Input.RequestReceived received -> {
+        predecessors.onRequest(received.request());
         long promised = watch.promisedToOthers(index, received.request(), nowNanos);
         ConfigurationId inForce = shown.cluster().configuration().id();
         unanswered.put(received.number(), new Asked(received, nowNanos, promised, inForce));
@@ -177,6 +181,7 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
 
   private void effect(Effect effect) {
     world.trace().add(index, Trace.Verb.DOES, effect);
+    predecessors.onEffect(effect, machine.succession());
     if (announcesMembers(effect)) {
       watch.appliesMembers(index, node.store().load(), process.now());
     }
