@@ -40,7 +40,7 @@ class SettingsPageTest {
       Map.of("promise", "lease", "onShutdown", "handOverOnShutdown");
 
   /** The builder's methods that the Javadoc hides, because only the Spring starter calls them. */
-  private static final Set<String> HIDDEN_METHODS = Set.of("raiseDefaultJobGrace", "wording");
+  private static final Set<String> HIDDEN_METHODS = Set.of("raiseDefaultJobGrace");
 
   /**
    * Matches a row of the settings table. Group 1 is the key, and group 2 has the cells with

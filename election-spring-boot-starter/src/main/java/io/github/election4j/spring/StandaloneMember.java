@@ -32,11 +32,7 @@ final class StandaloneMember {
                 + " every other process with this property. Use it only for development and"
                 + " tests.");
     ManualElection election =
-        new ManualElection(
-            EnvironmentProperties.STANDALONE,
-            taskGrace,
-            platformThreads,
-            SpringWording::withProperties);
+        new ManualElection(EnvironmentProperties.STANDALONE, taskGrace, platformThreads);
     election.eligible(false);
     election.grant();
     if (ClassUtils.isPresent("org.crac.Core", StandaloneMember.class.getClassLoader())) {

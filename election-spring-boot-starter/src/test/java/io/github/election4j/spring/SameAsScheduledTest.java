@@ -458,31 +458,4 @@ class SameAsScheduledTest {
   private static boolean advises(String text) {
     return text.contains("replicas to start") && text.contains("election.standalone");
   }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "Raise closeTimeout|Raise election.close-timeout",
-        "set stretchUpTo (--stretch-up-to) to 3 s|set election.stretch-up-to to 3 s",
-        "its lease. Set lease=8s, heartbeat=50ms|its lease. Set election.lease=8s,"
-            + " election.heartbeat=50ms",
-        "lower replica-staleness.|lower election.replica-staleness.",
-        "Job 'taskGrace' and election.task-grace stay|Job 'taskGrace' and election.task-grace stay",
-        "a hand-over calls isValid()|a hand-over calls isValid()",
-        "set the option bind, for example|set election.bind, for example",
-        "Job 'my closeTimeout job' needs the leader's taskGrace|Job 'my closeTimeout job' needs the"
-            + " leader's election.task-grace",
-        "set taskGrace. It threw Broken[closeTimeout expired]|set election.task-grace. It threw"
-            + " Broken[closeTimeout expired]",
-        "stopped: com.acme.Down: broker closeTimeout expired|stopped: com.acme.Down: broker"
-            + " closeTimeout expired",
-        "Discovery failed: broker closeTimeout expired|Discovery failed: broker closeTimeout"
-            + " expired"
-      })
-  @DisplayName(
-      "The starter replaces setting names in the library's messages with Spring property names")
-  void wording(String text, String expected) {
-    assertEquals(expected, SpringWording.withProperties(text));
-  }
 }

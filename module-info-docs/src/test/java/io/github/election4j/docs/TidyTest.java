@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.source.tree.AssertTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ModifiersTree;
@@ -19,14 +20,18 @@ import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
+import io.github.election4j.ElectionBuilder;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -59,6 +64,19 @@ class TidyTest {
           "RandomGeneratorFactory.of");
 
   private static final Path SYSTEM_TESTS = Project.ROOT.resolve("system-tests");
+
+  /** The modules whose messages reach a user who has set properties, options or Java methods. */
+  private static final List<Path> RUNS_MEMBERS =
+      Stream.of("election-core", "election-kubernetes", "transport-socket")
+          .map(Project.ROOT::resolve)
+          .toList();
+
+  private static final Pattern SETTING_IN_CAMEL_CASE =
+      Pattern.compile(
+          Stream.of(ElectionBuilder.class.getDeclaredMethods())
+              .map(Method::getName)
+              .filter(name -> name.matches(".*[A-Z].*") && !name.contains("$"))
+              .collect(Collectors.joining("|", "(?<![\\w{.])(", ")(?![\\w(])")));
 
   private final List<String> wrong = new ArrayList<>();
   private final Set<String> exported =
@@ -167,6 +185,20 @@ class TidyTest {
     public Void visitSynchronized(SynchronizedTree block, Void nothing) {
       refuse(main, block, "is synchronized, where virtual threads cannot wait");
       return super.visitSynchronized(block, null);
+    }
+
+    /** A builder's method is written with parentheses, and a fault's setting stands in braces. */
+    @Override
+    public Void visitLiteral(LiteralTree literal, Void nothing) {
+      refuse(
+          main
+              && RUNS_MEMBERS.stream().anyMatch(path::startsWith)
+              && literal.getValue() instanceof String text
+              && text.contains(" ")
+              && SETTING_IN_CAMEL_CASE.matcher(text).find(),
+          literal,
+          "names a setting in camel case; use its key, which Spring and the command also use");
+      return super.visitLiteral(literal, null);
     }
 
     @Override

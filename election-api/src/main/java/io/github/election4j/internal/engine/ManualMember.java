@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import java.util.function.UnaryOperator;
 
 /**
  * The engine's implementation of {@code ManualElection}, whose Javadoc specifies all methods.
@@ -32,7 +31,6 @@ public interface ManualMember extends Election {
       String id,
       Duration taskGrace,
       boolean platformThreads,
-      UnaryOperator<String> wording,
       Optional<Instant> start,
       Instant earliestTick) {}
 

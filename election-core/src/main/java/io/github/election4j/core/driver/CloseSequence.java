@@ -116,7 +116,7 @@ public final class CloseSequence {
     timedOut = !handedOver.isDone() || (driver.isReplica() && keptVote && !ended.isDone());
     if (!doesNotLead(view.current())) {
       log.warning(
-          "Closed without a hand-over, because the hand-over did not finish within closeTimeout."
+          "Closed without a hand-over, because the hand-over did not finish within close-timeout."
               + " The other members elect a leader when the lease has expired.");
     }
     driver.submitAsync(new Input.CloseRequested());
@@ -125,7 +125,7 @@ public final class CloseSequence {
   private void awaitTasks(Waiter waiter, Runnable closePort) {
     if (!view.current().isEnded()) {
       log.warning(
-          "The member did not stop within closeTimeout and was stopped by force, which is safe."
+          "The member did not stop within close-timeout and was stopped by force, which is safe."
               + " Either the process is overloaded, or a call into the transport blocks.");
       driver.abandon();
     }

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,7 +43,6 @@ public final class MemberLog {
   private volatile String member;
   private final LongSupplier term;
   private volatile Map<String, String> podNames = Map.of();
-  private volatile UnaryOperator<String> wording = UnaryOperator.identity();
 
   /** The log of a running member. {@code term} is read for each line. */
   public MemberLog(String group, String member, LongSupplier term) {
@@ -67,7 +65,6 @@ public final class MemberLog {
   public MemberLog inTerm(long pastTerm) {
     MemberLog past = new MemberLog(group, member, () -> pastTerm);
     past.podNames = podNames;
-    past.wording = wording;
     return past;
   }
 
@@ -120,16 +117,9 @@ public final class MemberLog {
     podNames = names;
   }
 
-  /**
-   * Rewrites the result of {@link #withNames} and all later lines, on the thread that reads them.
-   */
-  public void setWording(UnaryOperator<String> rewrite) {
-    wording = rewrite;
-  }
-
   /** Shows each replica in a text by its address, and a pod as {@code NAME/ADDRESS}. */
   public String withNames(String text) {
-    return wording.apply(withNames(text, podNames));
+    return withNames(text, podNames);
   }
 
   private static String withNames(String text, Map<String, String> names) {
@@ -149,7 +139,7 @@ public final class MemberLog {
   /** The log thread calls {@code text} later, when the address may be another pod's. */
   private Supplier<String> withPresentNames(Supplier<String> text) {
     Map<String, String> names = podNames;
-    return () -> wording.apply(names.isEmpty() ? text.get() : withNames(text.get(), names));
+    return names.isEmpty() ? text : () -> withNames(text.get(), names);
   }
 
   public void info(String line) {

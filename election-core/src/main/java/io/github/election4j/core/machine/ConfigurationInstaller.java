@@ -123,7 +123,7 @@ final class ConfigurationInstaller {
         state.self,
         "too few voters",
         () ->
-            "Member '%3$s' cannot become leader: configuration %1$s has %2$d voters, fewer than its minimum quorum of %4$d. Give all members the same minimumQuorum, or restart this one with a lower value."
+            "Member '%3$s' cannot become leader: configuration %1$s has %2$d voters, fewer than its minimum quorum of %4$d. Give all members the same minimum-quorum, or restart this one with a lower value."
                 .formatted(state.configuration().id(), voters, state.self, minimum));
   }
 

@@ -146,7 +146,7 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
 
   @Override
   public void log(Level level, long term, String topic, String text, Optional<Throwable> cause) {
-    log(level, PlainText.line(plan.wording().apply(text)), cause);
+    log(level, PlainText.line(text), cause);
   }
 
   /** Logs on the calling thread, because no lease depends on that thread. */

@@ -190,7 +190,7 @@ final class LatencyWarnings {
   private String advice(long delayNanos, long limitNanos) {
     double wantedNanos = (double) ceilingNanos * MARGIN * delayNanos / limitNanos;
     long seconds = Math.min((long) Math.ceil(wantedNanos / 1e9), MAX_CEILING_SECONDS);
-    String setCeiling = "set stretchUpTo (--stretch-up-to) to %d s".formatted(seconds);
+    String setCeiling = "set stretch-up-to to %d s".formatted(seconds);
     boolean defaultSuffices = seconds <= Timing.WIDE.minElectionTimeout().toSeconds();
     return isFixed && defaultSuffices
         ? "let the timeouts adapt on all members: remove the timing settings, or " + setCeiling

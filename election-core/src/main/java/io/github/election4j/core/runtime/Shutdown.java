@@ -86,7 +86,7 @@ final class Shutdown {
       hook = () -> shared.remove(election);
     } catch (IllegalStateException | SecurityException refused) {
       throw new ElectionException(
-          "member '%s' cannot add its shutdown hook: %s. To start without it, set handOverOnShutdown to false"
+          "member '%s' cannot add its shutdown hook: %s. To start without it, set hand-over-on-shutdown to false"
               .formatted(parts.self(), refused.getMessage()),
           refused);
     }
@@ -243,15 +243,15 @@ final class Shutdown {
       warned = true;
       log.warning(
           "threads left behind",
-          "Closed, but the following are still running after the closeTimeout of %d ms: %s. %s"
+          "Closed, but the following are still running after the close-timeout of %d ms: %s. %s"
               .formatted(
                   begun.join().timeout().toMillis(),
                   String.join(", ", left),
                   queued
-                      ? "The close waited for other elections. Raise closeTimeout (with a program,"
+                      ? "The close waited for other elections. Raise close-timeout (with a program,"
                           + " --grace)."
                       : "Make tasks and listeners return sooner, check the disk if the vote store"
-                          + " is listed, or raise closeTimeout (with a program, --grace)."));
+                          + " is listed, or raise close-timeout (with a program, --grace)."));
     } finally {
       warningLock.unlock();
     }

@@ -231,7 +231,7 @@ final class Run implements Leadership {
     return interrupted
         ? "a hand-over interrupted it. To let it finish, "
             + (isInJob() ? "" : "use runJobIfLeader, and ")
-            + "set taskGrace to more than the job takes"
+            + "set task-grace to more than the job takes"
         : "isValid() returned false during a hand-over. A job that is allowed to finish should"
             + " check isHandingOver() instead";
   }

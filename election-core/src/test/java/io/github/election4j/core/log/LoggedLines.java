@@ -11,11 +11,14 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.logging.Handler;
 import java.util.logging.Level;
+import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The texts that one {@link MemberLog} writes. Give the member an id that no other test uses,
- * because the log only counts a line that repeats the line of another group.
+ * because the lines are selected by that id, and the {@link RepeatFilter} only counts a repetition.
  */
 public final class LoggedLines {
 
@@ -26,17 +29,41 @@ public final class LoggedLines {
 
   public LoggedLines(MemberLog log) {
     enableWarnings();
-    log.setWording(
-        line -> {
-          lines.add(line);
-          return line;
-        });
+    Recorder.attach(log.member(), lines);
   }
 
-  /**
-   * Makes the log format each warning, without printing it. At a higher level, only the {@link
-   * RepeatFilter} would format a warning, and only until other tests have used up its topics.
-   */
+  /** Adds the text of each line of one member to a queue, without the line's prefix. */
+  private static final class Recorder extends Handler {
+
+    private final Pattern line;
+    private final Queue<String> texts;
+
+    private Recorder(String member, Queue<String> texts) {
+      line = Pattern.compile("group=\\S+ member=" + Pattern.quote(member) + " term=\\S+ (.*)");
+      this.texts = texts;
+    }
+
+    /** Lets the JVM verify {@link LoggedLines} before {@link #coreLogger} has read the module. */
+    static void attach(String member, Queue<String> texts) {
+      CORE.addHandler(new Recorder(member, texts));
+    }
+
+    @Override
+    public void publish(LogRecord record) {
+      Matcher own = line.matcher(record.getMessage());
+      if (own.matches()) {
+        texts.add(own.group(1));
+      }
+    }
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void close() {}
+  }
+
+  /** Makes the log write each warning, without printing it. */
   private static void enableWarnings() {
     if (!CORE.isLoggable(Level.WARNING)) {
       for (Handler console : Logger.getLogger("").getHandlers()) {
@@ -47,12 +74,11 @@ public final class LoggedLines {
   }
 
   /**
-   * Makes the log format each line at INFO, without printing it, until {@link #restoreLevel}. The
-   * log caches the logger's level, and would drop such lines until it has written another line.
+   * Makes the log write each line at INFO, until {@link #restoreLevel}. The log caches the logger's
+   * level, and would drop such lines until it has written another line.
    */
   public static void enableInfo() {
     CORE.setLevel(Level.INFO);
-    CORE.setFilter(line -> false);
     MemberLog.withoutMember().unfoldedWarning("The level has changed.");
     MemberLog.flush(Await.TIMEOUT);
   }
@@ -61,7 +87,6 @@ public final class LoggedLines {
   public static void restoreLevel() {
     MemberLog.flush(Await.TIMEOUT);
     CORE.setLevel(null);
-    CORE.setFilter(null);
   }
 
   /** Returns the core's logger. Its level decides which lines are written, and so recorded. */

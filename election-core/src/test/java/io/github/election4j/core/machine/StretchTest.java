@@ -578,7 +578,7 @@ class StretchTest {
         List.of(
             "Member 'b' uses longer timeouts than this member accepts, which is safe but can slow a"
                 + " failover: it asks for a lease duration of 1200 ms; expected at most 600 ms."
-                + " Give all members the same timing and the same stretchUpTo (--stretch-up-to)."),
+                + " Give all members the same timing and the same stretch-up-to."),
         a.events(ElectionEvent.Warning.class).stream()
             .map(ElectionEvent.Warning::message)
             .toList());

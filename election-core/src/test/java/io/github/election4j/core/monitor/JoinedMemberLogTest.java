@@ -29,6 +29,7 @@ import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -49,7 +50,7 @@ class JoinedMemberLogTest {
 
   private final ManualPlatform clock = new ManualPlatform();
   private final LeaseMargin margin = new LeaseMargin();
-  private final MemberLog log = MemberLog.beforeStart("orders", "joined-under-test");
+  private final MemberLog log = MemberLog.beforeStart("orders", "joined-" + UUID.randomUUID());
   private final LoggedLines lines = new LoggedLines(log);
   private final Monitor monitor =
       new Monitor(

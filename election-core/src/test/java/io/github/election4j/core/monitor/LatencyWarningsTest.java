@@ -24,8 +24,8 @@ class LatencyWarningsTest {
 
   private static final MachineSettings FIXED = MachineSettings.of(ElectionSettings.DEFAULTS);
   private static final String ADAPT =
-      "or let the timeouts adapt on all members: remove the timing settings, or set stretchUpTo"
-          + " (--stretch-up-to) to 1 s.";
+      "or let the timeouts adapt on all members: remove the timing settings, or set stretch-up-to"
+          + " to 1 s.";
 
   private long now;
   private final List<String> warnings = new ArrayList<>();
@@ -122,8 +122,7 @@ class LatencyWarningsTest {
     assertEquals(Optional.empty(), warned(() -> latency.onWriteEnded(millis(2_000))));
     String warning = warned(() -> latency.onTimerLate(millis(1_600))).orElseThrow();
     assertTrue(warning.contains("A delay above 1356 ms"), warning);
-    assertTrue(
-        warning.endsWith("or set stretchUpTo (--stretch-up-to) to 5 s on all members."), warning);
+    assertTrue(warning.endsWith("or set stretch-up-to to 5 s on all members."), warning);
   }
 
   @Test
@@ -142,7 +141,7 @@ class LatencyWarningsTest {
   }
 
   private static MachineSettings advised(MachineSettings settings, String warning) {
-    Matcher ceiling = Pattern.compile("stretch-up-to\\) to (\\d+) s").matcher(warning);
+    Matcher ceiling = Pattern.compile("stretch-up-to to (\\d+) s").matcher(warning);
     assertTrue(ceiling.find(), warning);
     return settings.stretchingUpTo(millis(1_000 * Long.parseLong(ceiling.group(1))));
   }
@@ -199,8 +198,7 @@ class LatencyWarningsTest {
     assertTrue(
         warned(() -> writes.onWriteEnded(millis(3_000)))
             .orElseThrow()
-            .endsWith(
-                "Check the disk, or set stretchUpTo (--stretch-up-to) to 6 s on all members."));
+            .endsWith("Check the disk, or set stretch-up-to to 6 s on all members."));
   }
 
   @Test

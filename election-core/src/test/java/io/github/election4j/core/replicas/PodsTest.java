@@ -216,7 +216,7 @@ class PodsTest extends PlayedReplicas {
     String text =
         policy.review(without(Configuration.NONE), false, wallMillis(), now + 2).progress().text();
     assertTrue(
-        text.contains("The replica list has that pod at z. Correct or remove replicaAddress"),
+        text.contains("The replica list has that pod at z. Correct or remove replica-address"),
         text);
   }
 

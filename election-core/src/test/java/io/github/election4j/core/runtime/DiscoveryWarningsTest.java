@@ -10,52 +10,25 @@ import io.github.election4j.Election;
 import io.github.election4j.Member;
 import io.github.election4j.Registration;
 import io.github.election4j.core.log.LoggedLines;
-import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.time.Duration;
 import java.util.List;
-import java.util.logging.Level;
-import java.util.logging.Logger;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 @DisplayName("The warnings of syncMembers()")
-@Isolated("changes the level of the core's logger")
 class DiscoveryWarningsTest {
 
   private static final Duration OFTEN = Duration.ofMillis(50);
-  private static final Member SELF = Member.of("a", "a");
+  private static final Member SELF = Member.of("syncing", "syncing");
   private static final Member WATCHER = Member.of("w", "w").asObserver();
-
-  private final Logger logger = LoggedLines.coreLogger();
-
-  /**
-   * Once other tests have filled the log's table of topics, {@link LoggedLines} sees a warning only
-   * if the logger accepts that warning.
-   */
-  @BeforeEach
-  void enableWarnings() {
-    MemberLog.flush(Await.TIMEOUT);
-    logger.setFilter(line -> false);
-    logger.setLevel(Level.WARNING);
-  }
-
-  @AfterEach
-  void restoreLog() {
-    MemberLog.flush(Await.TIMEOUT);
-    logger.setLevel(null);
-    logger.setFilter(null);
-  }
 
   @Test
   @DisplayName("syncMembers() warns at the first invalid list, and does not warn of a valid list")
   void invalid() {
     try (Election election =
-        Clusters.configure(Election.builder("a").member(SELF), Clusters.QUICK)
+        Clusters.configure(Election.builder(SELF.id()).member(SELF), Clusters.QUICK)
             .transport(new HangingTransport())
             .volatileVotes()
             .start()) {
@@ -81,7 +54,8 @@ class DiscoveryWarningsTest {
   void refused() {
     try (InMemoryCluster cluster =
         InMemoryCluster.builder()
-            .members(2)
+            .member("refusing-1")
+            .member("refusing-2")
             .each((id, each) -> Clusters.configure(each, Clusters.CALM).minimumQuorum(2))
             .start()) {
       Election leader = cluster.member(Clusters.agreed(cluster).id());

@@ -62,7 +62,7 @@ class ProcessExitTest {
   @DisplayName("An application's own hook can use and start members that have no hook")
   void ownHook() throws Exception {
     assertEquals(
-        List.of("> ran", "> started", "> set handOverOnShutdown to false"), run(Story.OWN_HOOK));
+        List.of("> ran", "> started", "> set hand-over-on-shutdown to false"), run(Story.OWN_HOOK));
   }
 
   enum Story {

@@ -47,7 +47,7 @@ class ShutdownLogTest {
 
   /** The last line of the close, which is logged only when the close timeout has passed. */
   private static final String LEFT_BEHIND =
-      "the following are still running after the closeTimeout";
+      "the following are still running after the close-timeout";
 
   private static final String OF_TRANSPORT = "the first line of the transport";
   private static final String OF_APPLICATION = "a line of the application";
@@ -73,7 +73,7 @@ class ShutdownLogTest {
     assertCount(1, HAND_OVER, lines);
     assertCount(1, OVERRUN, lines);
     assertCount(1, "raise task-grace (--grace)", lines);
-    assertCount(1, "raise closeTimeout (with a program, --grace)", lines);
+    assertCount(1, "raise close-timeout (with a program, --grace)", lines);
     assertCount(1, LEFT_BEHIND, lines);
   }
 

@@ -39,7 +39,6 @@ public final class TestOptions {
         defaults.eligible(),
         firstTermFromClock,
         minimumFounders,
-        defaults.wording(),
         defaults.replica());
   }
 }

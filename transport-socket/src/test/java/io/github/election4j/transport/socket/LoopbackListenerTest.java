@@ -65,7 +65,7 @@ class LoopbackListenerTest {
           "Member 'a' listens on %s, because %s resolves to loopback".formatted(own, own);
       assertTrue(lines.getFirst().contains(start), lines::toString);
       assertTrue(lines.getFirst().contains("The member at " + FAR + ":7400"));
-      assertTrue(lines.getFirst().contains("set the option bind to 0.0.0.0:"), lines::toString);
+      assertTrue(lines.getFirst().contains("set bind to 0.0.0.0:"), lines::toString);
     }
   }
 

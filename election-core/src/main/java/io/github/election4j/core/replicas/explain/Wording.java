@@ -160,7 +160,7 @@ public final class Wording {
             rules
                 .ownPodAddress()
                 .map(
-                    "The replica list has that pod at %s. Correct or remove replicaAddress."
+                    "The replica list has that pod at %s. Correct or remove replica-address."
                         ::formatted)
                 .orElse(
                     "The pod must match the selector, and all its containers must have started."));
@@ -337,6 +337,6 @@ public final class Wording {
             "The voters %s are in one address range.".formatted(voters),
             "If that range is one node or zone, losing it would leave the cluster without a leader."
                 + " Spread the replicas over at least three nodes or zones, or set their zones with"
-                + " replicaZone (--replica-zone).");
+                + " replica-zone.");
   }
 }

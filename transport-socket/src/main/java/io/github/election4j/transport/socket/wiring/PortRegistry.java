@@ -107,7 +107,7 @@ public final class PortRegistry {
           .getFirst();
     } catch (UnknownHostException unknown) {
       throw new IOException(
-          "cannot listen on %s: %s; use an address of this machine, or set the option bind"
+          "cannot listen on %s: %s; use an address of this machine, or set bind to such an address"
               .formatted(address, unknown.getMessage()),
           unknown);
     } catch (InterruptedException interrupted) {
@@ -199,7 +199,7 @@ public final class PortRegistry {
                 + " whether this member is already running, or choose another port")
             .formatted(address, failed.getMessage())
         : ("cannot listen on %s: not an address of this machine (%s); correct the member's id or"
-                + " address, or set the option bind, for example to 0.0.0.0:%s")
+                + " address, or set bind, for example to 0.0.0.0:%s")
             .formatted(address, failed.getMessage(), address.port());
   }
 
