@@ -4,13 +4,14 @@
  */
 package benchmarks;
 
-import io.github.election4j.ElectionSettings;
+import io.github.election4j.Activation;
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.machine.MessageLimit;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.wire.PeerRequest;
 import java.util.ArrayDeque;
@@ -36,6 +37,19 @@ final class Beats {
   private static final List<Member> MEMBERS =
       Stream.of("a", "b", "c").map(id -> Member.of(id, id + ":1")).toList();
 
+  /** The times of the Raft paper: a timeout of three to six heartbeat intervals. */
+  private static final MachineSettings SETTINGS =
+      new MachineSettings(
+          new MachineSettings.Timing(
+              BEAT_NANOS, 3 * BEAT_NANOS, 6 * BEAT_NANOS, 26 * BEAT_NANOS, 0),
+          3 * BEAT_NANOS,
+          0.1,
+          1,
+          Activation.WHEN_EXCLUSIVE,
+          3 * BEAT_NANOS,
+          MessageLimit.NONE,
+          MEMBERS.size());
+
   private final Map<String, ElectionMachine> machines = new TreeMap<>();
   private final Map<Long, Asked> asked = new HashMap<>();
   private final Deque<Due> due = new ArrayDeque<>();
@@ -48,13 +62,12 @@ final class Beats {
 
   /** Elects. */
   Beats() {
-    MachineSettings settings = MachineSettings.of(ElectionSettings.DEFAULTS);
     for (Member member : MEMBERS) {
       machines.put(
           member.id(),
           new ElectionMachine(
               new NodeIdentity(member, 1, 10 + machines.size()),
-              settings,
+              SETTINGS,
               Optional.empty(),
               Configurations.bootstrap(MEMBERS),
               new SplittableRandom(machines.size())));

@@ -6,15 +6,11 @@ package io.github.election4j;
 
 import static java.util.Objects.requireNonNull;
 
-import io.github.election4j.ConfigurationException.Fault;
 import java.time.Duration;
-import java.util.List;
 
 /**
- * A member's settings: its group, timeouts, lease and hand-over. Instances are immutable; start
- * from {@link #DEFAULTS} and derive new settings with the {@code with…} methods. Null arguments are
- * rejected immediately. {@link #faults()} validates everything else and reports the errors
- * together.
+ * A member's group, timeouts, lease and hand-over, as {@link ElectionBuilder#settings()} returns
+ * them. Instances are immutable. To change a setting, call the builder's method for it.
  *
  * <p>Give all members of a cluster the same settings. Differing timeouts and lease durations can
  * cause delays, but do not affect safety, because a voter either commits to the lease duration that
@@ -33,19 +29,6 @@ import java.util.List;
  */
 public record ElectionSettings(
     String group, Timing timing, Lease lease, int minimumQuorum, HandOver handOver) {
-
-  /**
-   * The default settings, but with the fixed timeouts of {@link Timing#LOCAL}, a lease duration of
-   * 150 ms, and no shutdown hook. A builder has a longer {@linkplain ElectionBuilder#timing default
-   * timing}, which {@link ElectionBuilder#settings()} returns.
-   */
-  public static final ElectionSettings DEFAULTS =
-      new ElectionSettings(
-          "default",
-          Timing.LOCAL,
-          new Lease(Duration.ofMillis(150), 0.1, Activation.WHEN_EXCLUSIVE, false),
-          1,
-          new HandOver(Duration.ofSeconds(1), Duration.ofSeconds(2), false, AllowAdmin.LOOPBACK));
 
   /** Creates an instance; no component may be null. */
   public ElectionSettings {
@@ -242,68 +225,5 @@ public record ElectionSettings(
      * the transport identifies as operators.
      */
     TLS
-  }
-
-  /**
-   * Returns a copy of these settings with the given group.
-   *
-   * @param newGroup the name of the cluster
-   * @return the modified copy
-   */
-  public ElectionSettings withGroup(String newGroup) {
-    return new ElectionSettings(newGroup, timing, lease, minimumQuorum, handOver);
-  }
-
-  /**
-   * Returns a copy of these settings with the given timing. Unlike {@link ElectionBuilder#timing},
-   * this method does not change the lease duration, so also call {@link #withLease}. For example,
-   * the lease of {@link #DEFAULTS} is too short for the heartbeat interval of {@link
-   * Timing#SHARED}.
-   *
-   * @param newTiming heartbeats and timeouts
-   * @return the modified copy
-   */
-  public ElectionSettings withTiming(Timing newTiming) {
-    return new ElectionSettings(group, newTiming, lease, minimumQuorum, handOver);
-  }
-
-  /**
-   * Returns a copy of these settings with the given lease settings.
-   *
-   * @param newLease the new lease
-   * @return the modified copy
-   */
-  public ElectionSettings withLease(Lease newLease) {
-    return new ElectionSettings(group, timing, newLease, minimumQuorum, handOver);
-  }
-
-  /**
-   * Returns a copy of these settings with the given minimum quorum.
-   *
-   * @param newMinimumQuorum the minimum number of voters in a quorum
-   * @return the modified copy
-   */
-  public ElectionSettings withMinimumQuorum(int newMinimumQuorum) {
-    return new ElectionSettings(group, timing, lease, newMinimumQuorum, handOver);
-  }
-
-  /**
-   * Returns a copy of these settings with the given hand-over settings.
-   *
-   * @param newHandOver how a member stops leading
-   * @return the modified copy
-   */
-  public ElectionSettings withHandOver(HandOver newHandOver) {
-    return new ElectionSettings(group, timing, lease, minimumQuorum, newHandOver);
-  }
-
-  /**
-   * Returns the errors in these settings, each with the setting, its value and the rule. Rules that
-   * also depend on the members are checked by the builder.
-   *
-   * @return an unmodifiable list, empty if the settings are valid
-   */
-  public List<Fault> faults() {
-    return new SettingsRules(this).check();
   }
 }

@@ -7,7 +7,6 @@ package io.github.election4j;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.ElectionSettings.Lease;
 import io.github.election4j.internal.settings.SettingValues;
 import java.time.Duration;
 import java.util.Locale;
@@ -33,9 +32,14 @@ class DefaultLocaleTest {
   @DisplayName("A duration is printed with a decimal point and ASCII digits in every locale")
   void durations(String locale) {
     Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag(locale));
-    Lease tooShort = new Lease(Duration.ofMillis(122), 0.1, Activation.WHEN_EXCLUSIVE);
+    ElectionSettings tooShort =
+        Election.builder()
+            .timing(ElectionSettings.Timing.LOCAL)
+            .heartbeatInterval(Duration.ofMillis(50))
+            .lease(Duration.ofMillis(122))
+            .settings();
 
-    String faults = ElectionSettings.DEFAULTS.withLease(tooShort).faults().toString();
+    String faults = new SettingsRules(tooShort).check().toString();
 
     assertTrue(faults.contains("now 99.8 ms"), faults);
     assertEquals("122.7ms", SettingValues.text(Duration.ofNanos(122_700_000)));

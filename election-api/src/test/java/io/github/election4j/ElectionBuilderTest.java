@@ -4,6 +4,7 @@
  */
 package io.github.election4j;
 
+import static io.github.election4j.internal.engine.BuilderAccess.plan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,9 +12,10 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.ElectionSettings.AllowAdmin;
+import io.github.election4j.internal.engine.BuilderAccess;
 import io.github.election4j.internal.engine.ElectionPlan;
+import io.github.election4j.internal.engine.ElectionPlan.OnShutdown;
 import io.github.election4j.internal.engine.ElectionPlan.Storage;
-import io.github.election4j.internal.engine.Providers;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.wire.WireLimits;
 import java.nio.file.Path;
@@ -55,12 +57,12 @@ class ElectionBuilderTest {
     assertEquals(Member.of("b", "place-2").withPriority(7), plan.self());
     assertEquals(
         List.of(Member.of("a", "place-1"), plan.self(), Member.of("c", "place-3").asObserver()),
-        plan.founders());
-    assertEquals(Election.builder().settings(), plan.settings());
-    assertEquals(Duration.ofSeconds(1), plan.settings().lease().promise());
-    assertEquals(transport, plan.seams().transport());
-    assertEquals(new Storage.Directory(DIRECTORY), plan.seams().storage());
-    assertEquals(List.of(listener), plan.users().listeners());
+        plan.members().founders());
+    assertEquals(Election.builder().settings().timing(), plan.timing());
+    assertEquals(Duration.ofSeconds(1), plan.times().lease().promise());
+    assertEquals(transport, plan.plugins().transport());
+    assertEquals(new Storage.Directory(DIRECTORY), plan.plugins().storage());
+    assertEquals(List.of(listener), plan.plugins().listeners());
   }
 
   @Test
@@ -71,8 +73,8 @@ class ElectionBuilderTest {
     ElectionPlan plan = plan(joining("place-4"));
 
     assertEquals(Member.of("d", "place-4"), plan.self());
-    assertEquals(List.of(), plan.founders());
-    assertEquals(new Storage.Volatile(), plan.seams().storage());
+    assertEquals(List.of(), plan.members().founders());
+    assertEquals(new Storage.Volatile(), plan.plugins().storage());
   }
 
   @Test
@@ -84,10 +86,10 @@ class ElectionBuilderTest {
     ElectionPlan plan = plan(expecting(3, supplier).priority(7));
 
     assertEquals(Member.of("a", "place-1").withPriority(7), plan.self());
-    assertEquals(List.of(), plan.founders());
+    assertEquals(List.of(), plan.members().founders());
     assertEquals(
-        Optional.of(new ElectionPlan.ExpectedMembers(3, supplier)), plan.users().expected());
-    assertEquals(Optional.empty(), plan(valid()).users().expected());
+        Optional.of(new ElectionPlan.ExpectedMembers(3, supplier)), plan.members().expected());
+    assertEquals(Optional.empty(), plan(valid()).members().expected());
   }
 
   private static ElectionBuilder expecting(int count, Supplier<List<Member>> supplier) {
@@ -99,22 +101,22 @@ class ElectionBuilderTest {
   @Test
   @DisplayName("Each builder setter changes only its own setting")
   void everySetting() {
-    ElectionSettings settings =
-        plan(valid()
-                .group("billing")
-                .heartbeatInterval(Duration.ofMillis(20))
-                .electionTimeout(Duration.ofMillis(200), Duration.ofMillis(400))
-                .rpcTimeout(Duration.ofMillis(60))
-                .lease(Duration.ofMillis(180))
-                .maxClockDrift(0.2)
-                .activation(Activation.WHEN_ELECTED)
-                .refusedMeansDead(true)
-                .minimumQuorum(2)
-                .taskGrace(Duration.ofMillis(300))
-                .closeTimeout(Duration.ofMillis(900))
-                .handOverOnShutdown(true)
-                .allowAdmin(AllowAdmin.NONE))
-            .settings();
+    ElectionBuilder builder =
+        valid()
+            .group("billing")
+            .heartbeatInterval(Duration.ofMillis(20))
+            .electionTimeout(Duration.ofMillis(200), Duration.ofMillis(400))
+            .rpcTimeout(Duration.ofMillis(60))
+            .lease(Duration.ofMillis(180))
+            .maxClockDrift(0.2)
+            .activation(Activation.WHEN_ELECTED)
+            .refusedMeansDead(true)
+            .minimumQuorum(2)
+            .taskGrace(Duration.ofMillis(300))
+            .closeTimeout(Duration.ofMillis(900))
+            .handOverOnShutdown(true)
+            .allowAdmin(AllowAdmin.NONE);
+    ElectionSettings settings = builder.settings();
 
     assertEquals(
         new ElectionSettings(
@@ -129,6 +131,28 @@ class ElectionBuilderTest {
             new ElectionSettings.HandOver(
                 Duration.ofMillis(300), Duration.ofMillis(900), true, AllowAdmin.NONE)),
         settings);
+    ElectionPlan plan = builder.plan();
+    assertEquals("billing", plan.group());
+    assertEquals(settings.timing(), plan.timing());
+    assertEquals(settings.lease(), plan.times().lease());
+    assertEquals(2, plan.members().minimumQuorum());
+    assertEquals(AllowAdmin.NONE, plan.members().allowAdmin());
+    assertEquals(Duration.ofMillis(300), plan.work().taskGrace());
+    assertEquals(Duration.ofMillis(900), plan.work().closeTimeout());
+    assertEquals(OnShutdown.CLOSE, plan.work().onShutdown());
+  }
+
+  @Test
+  @DisplayName("The settings of the command and of the starter reach the plan")
+  void internalSettings() {
+    ElectionBuilder builder = valid();
+    assertEquals(Duration.ZERO, plan(builder).work().failoverWait());
+
+    BuilderAccess.setFailoverWait(builder, Duration.ofSeconds(3));
+    BuilderAccess.raiseDefaultJobGrace(builder, Duration.ofSeconds(27));
+
+    assertEquals(Duration.ofSeconds(3), plan(builder).work().failoverWait());
+    assertEquals(Duration.ofSeconds(27), plan(builder).work().jobGrace());
   }
 
   @Test
@@ -360,17 +384,13 @@ class ElectionBuilderTest {
     return withTransport(Election.builder("d").joining(address)).volatileVotes();
   }
 
-  private static ElectionPlan plan(ElectionBuilder builder) {
-    Faults faults = new Faults();
-    return builder
-        .plan(new Providers(), faults)
-        .orElseThrow(() -> new AssertionError(faults.all().toString()));
-  }
-
   private static List<Fault> faults(ElectionBuilder builder) {
-    Faults faults = new Faults();
-    assertEquals(builder.plan(new Providers(), faults).isEmpty(), !faults.all().isEmpty());
-    return faults.all();
+    try {
+      builder.plan();
+      return List.of();
+    } catch (ConfigurationException refused) {
+      return refused.faults();
+    }
   }
 
   private static List<String> settingsOf(List<Fault> faults) {

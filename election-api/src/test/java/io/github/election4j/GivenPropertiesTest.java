@@ -4,6 +4,7 @@
  */
 package io.github.election4j;
 
+import static io.github.election4j.internal.engine.BuilderAccess.plan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,11 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.internal.engine.ElectionPlan;
-import io.github.election4j.internal.engine.Providers;
-import io.github.election4j.internal.engine.RecoveryPlan;
-import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.internal.settings.Settings;
-import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.PropertySource;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
@@ -59,13 +56,6 @@ class GivenPropertiesTest {
         .transport(new PlainTransport(address -> Optional.empty()));
   }
 
-  private static ElectionPlan plan(ElectionBuilder builder) {
-    Faults faults = new Faults();
-    Optional<ElectionPlan> plan = builder.plan(new Providers(), faults);
-    faults.throwIfAny();
-    return plan.orElseThrow();
-  }
-
   private static List<String> faults(ElectionBuilder builder) {
     return assertThrows(ConfigurationException.class, () -> plan(builder)).faults().stream()
         .map(Fault::toString)
@@ -91,12 +81,12 @@ class GivenPropertiesTest {
     ElectionPlan plan = plan(builder);
     assertEquals(Member.of("a", "h:1").withPriority(7), plan.self());
     assertEquals(
-        new ElectionPlan.Storage.Directory(Path.of("some", "where")), plan.seams().storage());
-    assertEquals("web", plan.settings().group());
-    assertEquals(Timing.SHARED, plan.settings().timing());
+        new ElectionPlan.Storage.Directory(Path.of("some", "where")), plan.plugins().storage());
+    assertEquals("web", plan.group());
+    assertEquals(Timing.SHARED, plan.timing());
     assertEquals(Duration.ofSeconds(2), builder.stretchUpTo());
-    assertEquals(Duration.ofSeconds(10), plan.settings().handOver().taskGrace());
-    assertFalse(plan.settings().lease().refusedMeansDead());
+    assertEquals(Duration.ofSeconds(10), plan.work().taskGrace());
+    assertFalse(plan.times().lease().refusedMeansDead());
   }
 
   @Test
@@ -106,10 +96,10 @@ class GivenPropertiesTest {
   void lists() {
     for (String key : List.of("member", "members")) {
       ElectionBuilder indexed = builder("id=a", "state=s", key + "[0]=a=h:1", key + "[1]=b=h:2");
-      assertEquals(BOTH, plan(indexed).founders());
+      assertEquals(BOTH, plan(indexed).members().founders());
       ElectionBuilder inBothForms =
           builder("id=a", "state=s", key + "[0]=a=h:1", key + "[1]=b=h:2", key + "=a=h:1, b=h:2");
-      assertEquals(BOTH, plan(inBothForms).founders());
+      assertEquals(BOTH, plan(inBothForms).members().founders());
     }
     assertEquals(
         List.of("member is given with members; expected one of the two keys"),
@@ -156,8 +146,8 @@ class GivenPropertiesTest {
     Path existing = Files.createDirectory(folder.resolve("v # 1"));
     ElectionPlan plan =
         plan(builder("id=\u00a0a", "member=a=h:1,\u00a0b=h:2", "state=" + existing + "\u00a0"));
-    assertEquals(new ElectionPlan.Storage.Directory(existing), plan.seams().storage());
-    assertEquals(BOTH, plan.founders());
+    assertEquals(new ElectionPlan.Storage.Directory(existing), plan.plugins().storage());
+    assertEquals(BOTH, plan.members().founders());
   }
 
   @Test
@@ -168,8 +158,7 @@ class GivenPropertiesTest {
     assertEquals(
         Duration.ofSeconds(20),
         plan(builder("id=a", "member=a=h:1", "state=s", "task-grace=20s", "taskgrace=5s"))
-            .settings()
-            .handOver()
+            .work()
             .taskGrace());
 
     Map<String, String> texts = Map.of("id", "a", "state", "s", "member", "a=h:1,b=h:2");
@@ -184,7 +173,9 @@ class GivenPropertiesTest {
       ElectionBuilder builder = Election.builderFrom(source);
       assertEquals(
           BOTH,
-          plan(builder.transport(new PlainTransport(address -> Optional.empty()))).founders());
+          plan(builder.transport(new PlainTransport(address -> Optional.empty())))
+              .members()
+              .founders());
     }
   }
 
@@ -227,10 +218,7 @@ class GivenPropertiesTest {
   void durations(String text, long millis) {
     assertEquals(
         Duration.ofMillis(millis),
-        plan(builder("id=a", "member=a=h:1", "state=s", "task-grace=" + text))
-            .settings()
-            .handOver()
-            .taskGrace());
+        plan(builder("id=a", "member=a=h:1", "state=s", "task-grace=" + text)).work().taskGrace());
   }
 
   private static ElectionBuilder fromMap(Map<?, ?> properties) {
@@ -285,7 +273,7 @@ class GivenPropertiesTest {
             "ELECTION_PEERS_SERVICE_HOST", "10.0.0.2",
             "election.port[7400]tcp.proto", "tcp");
 
-    assertEquals(BOTH, plan(fromMap(variables)).founders());
+    assertEquals(BOTH, plan(fromMap(variables)).members().founders());
     assertTrue(
         faults(fromMap(Map.of("ELECTION_PORT", "7400")))
             .getFirst()
@@ -300,7 +288,7 @@ class GivenPropertiesTest {
     Map<String, Object> yaml =
         Map.of(
             "id", "a", "members", List.of("a=h:1", "b=h:2"), "state", Path.of("s"), "priority", 1);
-    assertEquals(BOTH, plan(fromMap(Map.of("election", yaml))).founders());
+    assertEquals(BOTH, plan(fromMap(Map.of("election", yaml))).members().founders());
 
     byte[] file = "\ufeffelection.group=web\nelection.id=a\n".getBytes(StandardCharsets.UTF_8);
     Properties defaults = new Properties();
@@ -308,7 +296,7 @@ class GivenPropertiesTest {
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.ISO_8859_1)) {
       Properties properties = new Properties(defaults);
       properties.load(new StringReader(new String(file, charset)));
-      assertEquals("web", plan(fromMap(properties)).settings().group());
+      assertEquals("web", plan(fromMap(properties)).group());
     }
   }
 
@@ -349,7 +337,8 @@ class GivenPropertiesTest {
           + " list of initial members")
   void withoutList() {
     assertEquals(
-        List.of(), plan(builder("id=a", "state=s", "member=a=h:1", "joining=true")).founders());
+        List.of(),
+        plan(builder("id=a", "state=s", "member=a=h:1", "joining=true")).members().founders());
     assertEquals(
         Member.of("web-0", "web-0.web:7400"),
         plan(builder("id=web-0", "state=s", "expect=3", "discover=web:7400", "joining=false"))
@@ -363,7 +352,7 @@ class GivenPropertiesTest {
   void replica() {
     ElectionPlan plan = plan(builder("replicas=127.0.0.1:1"));
     assertEquals(Member.of("127.0.0.1:1", "127.0.0.1:1"), plan.self());
-    assertEquals(new ElectionPlan.Storage.Volatile(), plan.seams().storage());
+    assertEquals(new ElectionPlan.Storage.Volatile(), plan.plugins().storage());
     assertEquals(
         "h:2",
         plan(builder("replicas[0]=h:1", "replicas[1]=h:2", "replica-address=h:2")).self().id());
@@ -373,17 +362,17 @@ class GivenPropertiesTest {
   @DisplayName(
       "builderFrom() passes the properties 'replica-staleness' and 'first-term-from-clock' to the"
           + " engine")
-  void startOptions() {
-    StartOptions replica =
-        options(
+  void memberSettings() {
+    ElectionPlan.Members replica =
+        members(
             builder(
                 "replicas=localhost:1,localhost:2,",
                 "replica-address=localhost:1",
                 "replica-staleness=5s"));
     assertEquals(Duration.ofSeconds(5), replica.replica().orElseThrow().list().staleness());
-    assertFalse(options(builder("id=a", "state=s", "member=a=h:1")).firstTermFromClock());
+    assertFalse(members(builder("id=a", "state=s", "member=a=h:1")).firstTermFromClock());
     assertTrue(
-        options(builder("id=a", "state=s", "member=a=h:1", "first-term-from-clock=true"))
+        members(builder("id=a", "state=s", "member=a=h:1", "first-term-from-clock=true"))
             .firstTermFromClock());
   }
 
@@ -413,8 +402,8 @@ class GivenPropertiesTest {
     assertEquals(2, founders("replicas=app.localhost:1", "replica-address=127.0.0.1:1"));
     ElectionBuilder supplied =
         builder("replica-address=10.0.0.1:1", "replicas=x:1").replicas(() -> List.of("10.0.0.1:1"));
-    assertEquals(2, options(supplied).minimumFounders());
-    assertEquals(1, options(supplied.minimumFounders(1)).minimumFounders());
+    assertEquals(2, members(supplied).minimumFounders());
+    assertEquals(1, members(supplied.minimumFounders(1)).minimumFounders());
   }
 
   @Test
@@ -440,7 +429,7 @@ class GivenPropertiesTest {
   @DisplayName("Listed members need all voters, or minimum-founders from a majority upwards")
   void foundersOfListedMembers() {
     String four = "member=a=h:1,b=h:2,c=h:3,d=h:4";
-    assertEquals(StartOptions.ALL_FOUNDERS, founders("id=a", "state=s", four));
+    assertEquals(ElectionPlan.ALL_FOUNDERS, founders("id=a", "state=s", four));
     assertEquals(3, founders("id=a", "state=s", four, "minimum-founders=3"));
     assertEquals(4, founders("id=a", "state=s", four, "minimum-founders=4"));
     for (int count : List.of(2, 5)) {
@@ -459,7 +448,7 @@ class GivenPropertiesTest {
   }
 
   private static int founders(String... lines) {
-    return options(builder(lines)).minimumFounders();
+    return members(builder(lines)).minimumFounders();
   }
 
   @Test
@@ -483,27 +472,12 @@ class GivenPropertiesTest {
     }
   }
 
-  private static StartOptions.Replica replica(ElectionBuilder builder) {
-    return options(builder).replica().orElseThrow();
+  private static ElectionPlan.Members members(ElectionBuilder builder) {
+    return plan(builder).members();
   }
 
-  private static StartOptions options(ElectionBuilder builder) {
-    List<StartOptions> seen = new ArrayList<>();
-    builder.engine(
-        new ElectionEngine() {
-          @Override
-          public Election start(ElectionPlan plan, StartOptions options) {
-            seen.add(options);
-            throw new ElectionException("nothing is started");
-          }
-
-          @Override
-          public Recovered recover(RecoveryPlan plan) {
-            throw new ElectionException("nothing is recovered");
-          }
-        });
-    assertThrows(ElectionException.class, builder::start);
-    return seen.getFirst();
+  private static ElectionPlan.Replica replica(ElectionBuilder builder) {
+    return members(builder).replica().orElseThrow();
   }
 
   @Test
@@ -513,7 +487,7 @@ class GivenPropertiesTest {
   void replicaByCall() {
     ElectionPlan plan =
         plan(builder("group=web", "replica-address=h:2").replicas(() -> List.of("h:1", "h:2")));
-    assertEquals("web", plan.settings().group());
+    assertEquals("web", plan.group());
     assertEquals("h:2", plan.self().id());
     assertEquals(1, faults(builder().member("a", "h:1").replicas("127.0.0.1:1")).size());
   }
@@ -582,7 +556,7 @@ class GivenPropertiesTest {
   void otherStorage() {
     assertEquals(
         new ElectionPlan.Storage.Volatile(),
-        plan(builder("id=a", "member=a=h:1").volatileVotes()).seams().storage());
+        plan(builder("id=a", "member=a=h:1").volatileVotes()).plugins().storage());
   }
 
   @Test
@@ -639,15 +613,13 @@ class GivenPropertiesTest {
       assertEquals(
           Duration.ofSeconds(90L * minutes),
           plan(builder("replicas=127.0.0.1:1", "task-grace=" + minutes + "m"))
-              .settings()
-              .handOver()
+              .work()
               .closeTimeout());
     }
     assertEquals(
         Duration.ofMinutes(90),
         plan(builder("replicas=127.0.0.1:1", "task-grace=1h", "close-timeout=90m"))
-            .settings()
-            .handOver()
+            .work()
             .closeTimeout());
     assertEquals(
         List.of(
@@ -732,7 +704,9 @@ class GivenPropertiesTest {
     }
     assertEquals(
         BOTH,
-        plan(builder("id=a", "state=s", "members=" + form.formatted("a=h:1", "b=h:2"))).founders());
+        plan(builder("id=a", "state=s", "members=" + form.formatted("a=h:1", "b=h:2")))
+            .members()
+            .founders());
   }
 
   @ParameterizedTest

@@ -48,13 +48,19 @@ record Plugins(Path folder) {
    */
   private static final String ENGINE =
       """
-      public Election start(ElectionPlan plan, StartOptions options) {
+      public Election start(ElectionPlan plan) {
         return (Election) java.lang.reflect.Proxy.newProxyInstance(
             Engine.class.getClassLoader(),
             new Class<?>[] {Election.class},
-            (proxy, method, arguments) -> plan.self().id() + " over " + plan.seams().transport().name());
+            (proxy, method, arguments) -> plan.self().id() + " over " + plan.plugins().transport().name());
       }
-      public Recovered recover(RecoveryPlan plan) { throw new UnsupportedOperationException(); }
+      public ManualMember startManual(ManualMember.Plan plan) { return null; }
+      public Recovered recover(RecoveryPlan plan) { return null; }
+      public java.util.List<Recovered> recoverGroups(RecoveryPlan plan, java.util.Set<String> groups) { return null; }
+      public java.util.List<String> groupsOnRecord(java.nio.file.Path state) { return null; }
+      public java.util.List<String> retire(java.nio.file.Path state, java.util.Set<String> groups) { return null; }
+      public void requireRoom(int members) {}
+      public boolean isCurrentRunCutShort(Throwable thrown) { return false; }
       """;
 
   private static final String TRANSPORT =

@@ -39,9 +39,6 @@ class SettingsPageTest {
   private static final Map<String, String> BUILDER_NAMES =
       Map.of("promise", "lease", "onShutdown", "handOverOnShutdown");
 
-  /** The builder's methods that the Javadoc hides, because only the Spring starter calls them. */
-  private static final Set<String> HIDDEN_METHODS = Set.of("raiseDefaultJobGrace");
-
   /**
    * Matches a row of the settings table. Group 1 is the key, and group 2 has the cells with
    * defaults that are single values.
@@ -92,10 +89,7 @@ class SettingsPageTest {
     String text = Files.readString(PAGE);
     Set<String> missing = new TreeSet<>();
     for (Method method : ElectionBuilder.class.getDeclaredMethods()) {
-      boolean offered =
-          Modifier.isPublic(method.getModifiers())
-              && !method.isSynthetic()
-              && !HIDDEN_METHODS.contains(method.getName());
+      boolean offered = Modifier.isPublic(method.getModifiers()) && !method.isSynthetic();
       if (offered && !Pattern.compile("[`.]" + method.getName() + "[`(]").matcher(text).find()) {
         missing.add(method.getName());
       }

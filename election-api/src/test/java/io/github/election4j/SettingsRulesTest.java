@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("The validation of ElectionSettings")
 class SettingsRulesTest {
 
-  private static final ElectionSettings DEFAULTS = ElectionSettings.DEFAULTS;
+  private static final ElectionSettings LOCAL = Election.builder().timing(Timing.LOCAL).settings();
   private static final String TIMES =
       "heartbeatInterval minElectionTimeout maxElectionTimeout rpcTimeout";
 
@@ -37,7 +37,7 @@ class SettingsRulesTest {
   @ValueSource(strings = {"a", "A1", "node-1.example_org", "10.0.0.1:7400", "0"})
   @DisplayName("A group name may contain letters, digits and the characters . _ : -")
   void plainGroups(String group) {
-    assertEquals(List.of(), DEFAULTS.withGroup(group).faults());
+    assertEquals(List.of(), faultsOf(inGroup(group)));
   }
 
   @ParameterizedTest
@@ -48,7 +48,7 @@ class SettingsRulesTest {
   void oddGroups(String group) {
     assertEquals(
         List.of(new Fault("group", "'" + group + "'", WireLimits.NAME_RULE)),
-        DEFAULTS.withGroup(group).faults());
+        faultsOf(inGroup(group)));
   }
 
   /**
@@ -59,66 +59,63 @@ class SettingsRulesTest {
     Duration ages = Duration.ofSeconds(Long.MAX_VALUE);
     Duration back = Duration.ofSeconds(-1);
     return Stream.of(
-        arguments(DEFAULTS, ""),
-        arguments(DEFAULTS.withGroup("g".repeat(128)), ""),
-        arguments(DEFAULTS.withGroup("g".repeat(129)), "group"),
-        arguments(DEFAULTS.withMinimumQuorum(0), "minimumQuorum"),
+        arguments(LOCAL, ""),
+        arguments(inGroup("g".repeat(128)), ""),
+        arguments(inGroup("g".repeat(129)), "group"),
+        arguments(Election.builder().minimumQuorum(0).settings(), "minimumQuorum"),
         // The heartbeat interval must be at most half the shortest election timeout.
-        arguments(
-            DEFAULTS.withTiming(timing(250, 500, 600, 100)).withLease(lease(500, 0)), "lease"),
-        arguments(DEFAULTS.withTiming(timing(76, 150, 300, 100)), "heartbeatInterval lease"),
+        arguments(of(timing(250, 500, 600, 100), lease(500, 0), LOCAL.handOver()), "lease"),
+        arguments(with(timing(76, 150, 300, 100)), "heartbeatInterval lease"),
         // The minimum election timeout must be below the maximum election timeout, and must not be
         // shorter than the RPC timeout.
-        arguments(DEFAULTS.withTiming(timing(50, 150, 151, 100)), ""),
-        arguments(DEFAULTS.withTiming(timing(50, 150, 150, 100)), "maxElectionTimeout"),
-        arguments(DEFAULTS.withTiming(timing(50, 300, 150, 100)), "maxElectionTimeout"),
-        arguments(DEFAULTS.withTiming(timing(50, 150, 300, 150)), ""),
-        arguments(DEFAULTS.withTiming(timing(50, 150, 300, 151)), "rpcTimeout"),
+        arguments(with(timing(50, 150, 151, 100)), ""),
+        arguments(with(timing(50, 150, 150, 100)), "maxElectionTimeout"),
+        arguments(with(timing(50, 300, 150, 100)), "maxElectionTimeout"),
+        arguments(with(timing(50, 150, 300, 150)), ""),
+        arguments(with(timing(50, 150, 300, 151)), "rpcTimeout"),
         // The configured lease duration must not exceed the minimum election timeout (design,
         // section 4), and the lease must outlast two heartbeat intervals.
-        arguments(DEFAULTS.withLease(lease(151, 0.1)), "lease"),
-        arguments(DEFAULTS.withLease(lease(100, 0)), "lease"),
-        arguments(DEFAULTS.withLease(lease(101, 0)), ""),
-        arguments(DEFAULTS.withLease(lease(122, 0.1)), "lease"),
-        arguments(DEFAULTS.withLease(lease(123, 0.1)), ""),
+        arguments(with(lease(151, 0.1)), "lease"),
+        arguments(with(lease(100, 0)), "lease"),
+        arguments(with(lease(101, 0)), ""),
+        arguments(with(lease(122, 0.1)), "lease"),
+        arguments(with(lease(123, 0.1)), ""),
         // taskGrace must be at most two thirds of closeTimeout, to leave time for the hand-over.
-        arguments(DEFAULTS.withHandOver(handOver(2_000, 2_000)), "taskGrace"),
-        arguments(DEFAULTS.withHandOver(handOver(2_001, 3_000)), "taskGrace"),
-        arguments(DEFAULTS.withHandOver(handOver(2_000, 3_000)), ""),
-        arguments(DEFAULTS.withHandOver(handOver(0, 0)), "closeTimeout"),
-        arguments(DEFAULTS.withHandOver(handOver(0, 1)), ""),
+        arguments(with(handOver(2_000, 2_000)), "taskGrace"),
+        arguments(with(handOver(2_001, 3_000)), "taskGrace"),
+        arguments(with(handOver(2_000, 3_000)), ""),
+        arguments(with(handOver(0, 0)), "closeTimeout"),
+        arguments(with(handOver(0, 1)), ""),
         // Each duration has a lower and an upper bound.
+        arguments(of(timing(0, 0, -1_000, 0), lease(0, 0.1), LOCAL.handOver()), TIMES + " lease"),
         arguments(
-            DEFAULTS.withTiming(timing(0, 0, -1_000, 0)).withLease(lease(0, 0.1)),
-            TIMES + " lease"),
-        arguments(
-            DEFAULTS
-                .withTiming(new Timing(ages, ages, ages, back))
-                .withLease(new Lease(ages, 0.1, Activation.WHEN_EXCLUSIVE))
-                .withHandOver(new HandOver(ages, ages, false, AllowAdmin.NONE)),
+            of(
+                new Timing(ages, ages, ages, back),
+                new Lease(ages, 0.1, Activation.WHEN_EXCLUSIVE),
+                new HandOver(ages, ages, false, AllowAdmin.NONE)),
             TIMES + " lease taskGrace closeTimeout"));
   }
 
   @ParameterizedTest
   @MethodSource("rules")
-  @DisplayName("ElectionSettings.faults() reports exactly the settings that break a rule")
+  @DisplayName("The validation reports exactly the settings that break a rule")
   void faults(ElectionSettings settings, String expected) {
     assertEquals(
-        expected, settings.faults().stream().map(Fault::setting).collect(Collectors.joining(" ")));
+        expected, faultsOf(settings).stream().map(Fault::setting).collect(Collectors.joining(" ")));
   }
 
   @ParameterizedTest
   @ValueSource(doubles = {-0.01, 0.5, 1, Double.NaN, Double.POSITIVE_INFINITY})
   @DisplayName("maxClockDrift must be at least 0 and less than 0.5")
   void driftInBounds(double drift) {
-    faults(DEFAULTS.withLease(lease(150, drift)), "maxClockDrift");
+    faults(with(lease(150, drift)), "maxClockDrift");
   }
 
   @Test
   @DisplayName(
       "A configuration error contains the name of the setting, its value and the violated rule")
   void faultsCanBeActedOn() {
-    Fault fault = DEFAULTS.withTiming(timing(50, 150, 120, 100)).faults().get(0);
+    Fault fault = faultsOf(with(timing(50, 150, 120, 100))).get(0);
     assertEquals("120ms", fault.value());
     String said = fault.toText(name -> "--" + name);
     assertTrue(
@@ -132,10 +129,10 @@ class SettingsRulesTest {
       "The ElectionSettings records reject null immediately with a NullPointerException that"
           + " contains the component name")
   void nullIsRefused() {
-    assertNamed("group", () -> DEFAULTS.withGroup(null));
-    assertNamed("timing", () -> DEFAULTS.withTiming(null));
-    assertNamed("lease", () -> DEFAULTS.withLease(null));
-    assertNamed("handOver", () -> DEFAULTS.withHandOver(null));
+    assertNamed("group", () -> inGroup(null));
+    assertNamed("timing", () -> of(null, LOCAL.lease(), LOCAL.handOver()));
+    assertNamed("lease", () -> of(LOCAL.timing(), null, LOCAL.handOver()));
+    assertNamed("handOver", () -> of(LOCAL.timing(), LOCAL.lease(), null));
     Duration some = Duration.ofMillis(1);
     assertNamed("rpcTimeout", () -> new Timing(some, some, some, null));
     assertNamed("activation", () -> new Lease(some, 0, null));
@@ -152,6 +149,30 @@ class SettingsRulesTest {
     assertEquals("2s", Faults.show(Duration.ofSeconds(2)));
     assertEquals("-1s", Faults.show(Duration.ofSeconds(-1)));
     assertEquals("0.0015ms", Faults.show(Duration.ofNanos(1_500)));
+  }
+
+  private static List<Fault> faultsOf(ElectionSettings settings) {
+    return new SettingsRules(settings).check();
+  }
+
+  private static ElectionSettings inGroup(String group) {
+    return new ElectionSettings(group, LOCAL.timing(), LOCAL.lease(), 1, LOCAL.handOver());
+  }
+
+  private static ElectionSettings with(Timing timing) {
+    return of(timing, LOCAL.lease(), LOCAL.handOver());
+  }
+
+  private static ElectionSettings with(Lease lease) {
+    return of(LOCAL.timing(), lease, LOCAL.handOver());
+  }
+
+  private static ElectionSettings with(HandOver handOver) {
+    return of(LOCAL.timing(), LOCAL.lease(), handOver);
+  }
+
+  private static ElectionSettings of(Timing timing, Lease lease, HandOver handOver) {
+    return new ElectionSettings(LOCAL.group(), timing, lease, 1, handOver);
   }
 
   private static void assertNamed(String name, Runnable call) {

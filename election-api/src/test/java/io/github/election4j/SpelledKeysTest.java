@@ -6,15 +6,11 @@ package io.github.election4j;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.internal.engine.ElectionPlan;
-import io.github.election4j.internal.engine.RecoveryPlan;
-import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.internal.settings.Setting;
 import io.github.election4j.internal.settings.Settings;
-import io.github.election4j.spi.ElectionEngine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -188,31 +184,22 @@ class SpelledKeysTest {
     spelling.ifPresent(
         given ->
             properties.put(given, VALUES.getOrDefault(key, VALUES.get(setting.placeholder()))));
-    ElectionBuilder builder = form.apply(properties).engine(new Describer());
+    ElectionBuilder builder = form.apply(properties);
     if (!key.equals("transport")) {
       builder.transport(new PlainTransport(address -> Optional.empty()));
     }
-    String message = assertThrows(ElectionException.class, builder::start).getMessage();
-    return message.replaceAll(" \\(given as [^)]*\\)", "");
-  }
-
-  private static final class Describer implements ElectionEngine {
-    @Override
-    public Election start(ElectionPlan plan, StartOptions options) {
-      throw new ElectionException(
-          List.of(
-                  plan.self(),
-                  plan.founders(),
-                  plan.settings(),
-                  plan.seams().storage(),
-                  plan.users(),
-                  options)
-              .toString());
-    }
-
-    @Override
-    public Recovered recover(RecoveryPlan plan) {
-      throw new ElectionException("nothing is recovered");
+    try {
+      ElectionPlan plan = builder.plan();
+      return List.of(
+              plan.group(),
+              plan.self(),
+              plan.members(),
+              plan.times(),
+              plan.work(),
+              plan.plugins().storage())
+          .toString();
+    } catch (ConfigurationException refused) {
+      return refused.getMessage().replaceAll(" \\(given as [^)]*\\)", "");
     }
   }
 }

@@ -5,11 +5,11 @@
 package io.github.election4j;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.ElectionSettings.Timing;
-import io.github.election4j.internal.engine.Providers;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -134,7 +134,7 @@ class TimingChoiceTest {
   void absurd(String millis) {
     assertEquals(
         List.of("heartbeatInterval"),
-        builder("heartbeat=" + millis).settings().faults().stream().map(Fault::setting).toList());
+        faultsOf(builder("heartbeat=" + millis)).stream().map(Fault::setting).toList());
   }
 
   @ParameterizedTest
@@ -147,7 +147,7 @@ class TimingChoiceTest {
     ElectionBuilder builder = Election.builder("a").timing(new Timing(time, time, time, time));
     assertEquals(
         "minElectionTimeout",
-        builder.heartbeatInterval(Duration.ofMillis(120)).settings().faults().get(0).setting());
+        faultsOf(builder.heartbeatInterval(Duration.ofMillis(120))).get(0).setting());
   }
 
   @Test
@@ -158,7 +158,7 @@ class TimingChoiceTest {
     assertEquals(
         "heartbeatInterval is 3600s; expected at most half of minElectionTimeout (1800s), so that"
             + " one lost heartbeat does not cause an election",
-        builder("heartbeat=3600000").settings().faults().get(0).toString());
+        faultsOf(builder("heartbeat=3600000")).get(0).toString());
   }
 
   @Test
@@ -168,7 +168,7 @@ class TimingChoiceTest {
   void noFault() {
     for (long millis = 50; millis <= 20_000; millis = millis * 3 / 2) {
       for (String set : List.of("heartbeat=%d", "rpc=%d", "lease=%d", "election=%d-20001")) {
-        assertEquals(List.of(), builder(set.formatted(millis)).settings().faults(), set + millis);
+        assertEquals(List.of(), faultsOf(builder(set.formatted(millis))), set + millis);
       }
     }
   }
@@ -209,9 +209,8 @@ class TimingChoiceTest {
   })
   @DisplayName("yieldAfter is 0 or at least 300 ms, whatever the other times are")
   void yieldAfter(String set, long millis, boolean refused) {
-    Faults faults = new Faults();
-    builder(set).yieldAfter(Duration.ofMillis(millis)).plan(new Providers(), faults);
-    assertEquals(refused, faults.all().stream().anyMatch(f -> f.setting().equals("yieldAfter")));
+    List<Fault> faults = faultsOf(builder(set).yieldAfter(Duration.ofMillis(millis)));
+    assertEquals(refused, faults.stream().anyMatch(f -> f.setting().equals("yieldAfter")));
   }
 
   @Test
@@ -277,11 +276,9 @@ class TimingChoiceTest {
 
   /** Returns the errors in the times, without those of the missing members and transport. */
   private static List<Fault> faultsOf(ElectionBuilder builder) {
-    Faults faults = new Faults();
-    builder.plan(new Providers(), faults);
     Stream<Fault> others =
-        faults.all().stream()
+        assertThrows(ConfigurationException.class, builder::plan).faults().stream()
             .filter(f -> Set.of("yieldAfter", "stretchUpTo").contains(f.setting()));
-    return Stream.concat(builder.settings().faults().stream(), others).toList();
+    return Stream.concat(new SettingsRules(builder.settings()).check().stream(), others).toList();
   }
 }

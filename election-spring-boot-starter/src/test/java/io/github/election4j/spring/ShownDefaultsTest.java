@@ -10,14 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.ConfigurationException;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
-import io.github.election4j.Recovered;
 import io.github.election4j.Schedule;
+import io.github.election4j.internal.engine.BuilderAccess;
 import io.github.election4j.internal.engine.ElectionPlan;
-import io.github.election4j.internal.engine.RecoveryPlan;
-import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.internal.settings.Setting;
 import io.github.election4j.internal.settings.Settings;
-import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -31,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -86,15 +82,15 @@ class ShownDefaultsTest {
   /** The words that users know for the effective values. Any other value keeps its name. */
   private static final Map<String, String> WORDS =
       Map.ofEntries(
-          Map.entry("settings.timing.heartbeatInterval", "heartbeat"),
-          Map.entry("settings.timing.minElectionTimeout", "election-timeout"),
-          Map.entry("settings.timing.maxElectionTimeout", "election-timeout"),
-          Map.entry("settings.timing.rpcTimeout", "rpc-timeout"),
-          Map.entry("settings.lease.promise", "lease"),
-          Map.entry("settings.handOver.taskGrace", "task-grace"),
-          Map.entry("settings.handOver.closeTimeout", "close-timeout"),
-          Map.entry("options.stretchUpTo", "stretch-up-to"),
-          Map.entry("options.jobGrace", JOBS),
+          Map.entry("plan.times.timing.heartbeatInterval", "heartbeat"),
+          Map.entry("plan.times.timing.minElectionTimeout", "election-timeout"),
+          Map.entry("plan.times.timing.maxElectionTimeout", "election-timeout"),
+          Map.entry("plan.times.timing.rpcTimeout", "rpc-timeout"),
+          Map.entry("plan.times.lease.promise", "lease"),
+          Map.entry("plan.work.taskGrace", "task-grace"),
+          Map.entry("plan.work.closeTimeout", "close-timeout"),
+          Map.entry("plan.times.stretchUpTo", "stretch-up-to"),
+          Map.entry("plan.work.jobGrace", JOBS),
           Map.entry("closeTimeout", "close-timeout"),
           Map.entry("closeTimeoutWithJob", "close-timeout"));
 
@@ -240,12 +236,23 @@ class ShownDefaultsTest {
     };
   }
 
-  /** Starts the member, and returns by name what the engine has received and what it derives. */
+  /** Starts the member, and returns by name its plan and what the engine derives. */
   private static Map<String, Object> effective(ElectionBuilder builder) {
     Map<String, Object> values = new HashMap<>();
-    try (Election election = builder.engine(new RecordingEngine(values)).start()) {
+    ElectionPlan plan = BuilderAccess.plan(builder);
+    add(values, "plan", plan);
+    // A transport and a list of replicas have no equals().
+    values.keySet().removeIf(name -> name.startsWith("plan.plugins.transport"));
+    add(values, "plan.plugins.transport", plan.plugins().transport().description());
+    add(
+        values,
+        "plan.members.replica",
+        plan.members()
+            .replica()
+            .map(own -> List.of(own.list().staleness(), own.zone(), own.choosesAddress())));
+    try (Election election = builder.start()) {
       // A replica's shutdown time includes the leave wait, which follows from the timeouts.
-      if (Optional.empty().equals(values.get("options.replicas"))) {
+      if (plan.members().replica().isEmpty()) {
         values.put("closeTimeout", shutdownMillis(election));
         election.schedule("job", Schedule.every(Duration.ofDays(36_500)), run -> {});
         values.put("closeTimeoutWithJob", shutdownMillis(election));
@@ -258,52 +265,22 @@ class ShownDefaultsTest {
     return Objects.requireNonNull(election.namedCounters().byName().get("shutdown-millis"));
   }
 
-  /** Uses reflection, so that a new component or option is compared too. */
-  private record RecordingEngine(Map<String, Object> values) implements ElectionEngine {
-
-    @Override
-    public Election start(ElectionPlan plan, StartOptions options) {
-      add("self", plan.self());
-      add("founders", plan.founders());
-      add("settings", plan.settings());
-      add("storage", plan.seams().storage());
-      add("transport", plan.seams().transport().description());
-      add("users", plan.users());
-      add("options", options);
-      // A list of replicas has no equals().
-      add(
-          "options.replica",
-          options
-              .replica()
-              .map(own -> List.of(own.list().staleness(), own.zone(), own.choosesAddress())));
-
-      return ServiceLoader.load(ElectionEngine.class)
-          .findFirst()
-          .orElseThrow()
-          .start(plan, options);
-    }
-
-    private void add(String name, Object value) {
-      if (value instanceof Record) {
-        for (RecordComponent part : value.getClass().getRecordComponents()) {
-          add(name + "." + part.getName(), read(part.getAccessor(), value));
-        }
-      } else {
-        values.put(name, value);
+  /** Uses reflection, so that a new component of the plan is compared too. */
+  private static void add(Map<String, Object> values, String name, Object value) {
+    if (value instanceof Record) {
+      for (RecordComponent part : value.getClass().getRecordComponents()) {
+        add(values, name + "." + part.getName(), read(part.getAccessor(), value));
       }
+    } else {
+      values.put(name, value);
     }
+  }
 
-    private static Object read(Method getter, Object owner) {
-      try {
-        return getter.invoke(owner);
-      } catch (ReflectiveOperationException failure) {
-        throw new IllegalStateException(failure);
-      }
-    }
-
-    @Override
-    public Recovered recover(RecoveryPlan plan) {
-      throw new UnsupportedOperationException();
+  private static Object read(Method getter, Object owner) {
+    try {
+      return getter.invoke(owner);
+    } catch (ReflectiveOperationException failure) {
+      throw new IllegalStateException(failure);
     }
   }
 }

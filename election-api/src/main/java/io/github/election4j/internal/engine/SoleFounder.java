@@ -24,10 +24,10 @@ public final class SoleFounder {
    * Whether a listed member must not bootstrap a cluster. The caller checks first that the member's
    * group has no cluster yet, because a member that has one ignores its list.
    */
-  public static boolean isRefused(ElectionPlan plan, StartOptions options) {
-    return plan.founders().size() == 1
-        && options.minimumFounders() > 1
-        && !isLocal(plan.self().address(), plan.seams().transport().name());
+  public static boolean isRefused(ElectionPlan plan) {
+    return plan.members().founders().size() == 1
+        && plan.members().minimumFounders() > 1
+        && !isLocal(plan.self().address(), plan.plugins().transport().name());
   }
 
   /** Returns the message for a member that {@link #isRefused is refused}. */

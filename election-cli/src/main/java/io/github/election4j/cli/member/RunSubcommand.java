@@ -19,6 +19,7 @@ import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.supervision.LeaderProgram;
 import io.github.election4j.cli.supervision.SupervisorMessage;
+import io.github.election4j.internal.engine.SupervisingMember;
 import io.github.election4j.spi.PropertyValues;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -197,7 +198,7 @@ public final class RunSubcommand extends Subcommand {
         Supplier<String> id = () -> given.orElseGet(() -> election.status().memberId());
         printer.setMember(id);
         ElectionSettings settings = Objects.requireNonNull(members.get(group)).settings();
-        program.ifPresent(toLead -> toLead.lead(group, id, election, settings));
+        program.ifPresent(toLead -> toLead.lead(group, id, (SupervisingMember) election, settings));
       }
     }
 

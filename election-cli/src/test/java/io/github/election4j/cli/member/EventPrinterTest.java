@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
@@ -258,7 +259,10 @@ class EventPrinterTest {
     LineQueue lines = new LineQueue("print-events", output);
     EventPrinter printer =
         new EventPrinter(
-            "g", json ? Optional.empty() : Optional.of(""), lines, ElectionSettings.DEFAULTS);
+            "g",
+            json ? Optional.empty() : Optional.of(""),
+            lines,
+            Election.builder().timing(ElectionSettings.Timing.LOCAL).settings());
     printer.setMember(() -> "a");
     return printer;
   }

@@ -12,7 +12,7 @@ import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.Member;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.internal.adapter.HostedMember;
+import io.github.election4j.internal.engine.SupervisingMember;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.OutputStream;
@@ -71,12 +71,10 @@ class LeaderProgramTest {
     }
   }
 
-  private interface Hosted extends Election, HostedMember {}
-
   /** Like a replica without a successor, the result stays active while it is ineligible. */
-  private static Election stayingActive(Election member, List<String> calls) {
+  private static SupervisingMember stayingActive(Election member, List<String> calls) {
     return fake(
-        Hosted.class,
+        SupervisingMember.class,
         (proxy, method, arguments) -> {
           switch (method.getName()) {
             case "eligible" -> calls.add("eligible " + arguments[0]);

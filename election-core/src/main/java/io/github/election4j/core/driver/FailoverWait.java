@@ -5,20 +5,21 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.core.machine.Succession;
+import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
  * Times the wait of a new leader for work that can outlive the previous leader's lease, such as the
- * program of {@code election run}. The wait has no length unless {@link #setNanos} is called.
+ * program of {@code election run}.
  *
  * <p>The state machine's {@link Succession} decides whether a leader waits. A leader that has
  * received a release does not wait, so a release also vouches for all earlier leaders. {@link
  * GroupDriver} therefore delays this member's own release until the wait is over, even if no task
  * has started.
  */
-public final class FailoverWait {
+final class FailoverWait {
 
-  private volatile long lengthNanos;
+  private final long lengthNanos;
 
   /** When the latest leadership began to wait, or empty if that leadership need not wait. */
   private volatile OptionalLong sinceNanos = OptionalLong.empty();
@@ -26,12 +27,12 @@ public final class FailoverWait {
   /** The term of that leadership. */
   private long term;
 
-  public void setNanos(long nanos) {
-    lengthNanos = nanos;
+  FailoverWait(Duration length) {
+    lengthNanos = length.toNanos();
   }
 
   /** Returns how long the latest leadership must still wait. May be called from any thread. */
-  public long leftNanos(long nowNanos) {
+  long leftNanos(long nowNanos) {
     OptionalLong since = sinceNanos;
     return since.isEmpty() ? 0 : Math.max(0, lengthNanos - (nowNanos - since.getAsLong()));
   }

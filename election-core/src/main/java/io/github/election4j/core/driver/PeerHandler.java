@@ -4,10 +4,10 @@
  */
 package io.github.election4j.core.driver;
 
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.driver.context.GroupListener;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.internal.engine.ElectionPlan;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestRefusedException;
@@ -30,10 +30,9 @@ public final class PeerHandler {
   private final AtomicBoolean warned = new AtomicBoolean();
   private final AtomicBoolean warnedOfUntold = new AtomicBoolean();
 
-  public PeerHandler(
-      GroupDriver driver, ElectionSettings settings, GroupListener listener, MemberLog log) {
+  public PeerHandler(GroupDriver driver, ElectionPlan plan, GroupListener listener, MemberLog log) {
     this.driver = driver;
-    this.refusedMeansDead = settings.lease().refusedMeansDead();
+    this.refusedMeansDead = plan.times().lease().refusedMeansDead();
     this.listener = listener;
     this.log = log;
   }

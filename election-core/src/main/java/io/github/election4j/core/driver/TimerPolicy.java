@@ -84,7 +84,7 @@ final class TimerPolicy implements ElectionTimer.Listener {
     this.beats = beats;
     this.campaigns = campaigns;
     this.steps = steps;
-    intervalNanos = context.settings().timing().heartbeatInterval().toNanos();
+    intervalNanos = context.plan().timing().heartbeatInterval().toNanos();
     timer = new ElectionTimer(clock, context.scheduler(), context.executor(), intervalNanos, this);
   }
 

@@ -61,7 +61,7 @@ final class AdminHandler {
   // ---- commands
 
   private boolean isAllowed(Origin origin) {
-    return switch (parts.settings().handOver().allowAdmin()) {
+    return switch (parts.plan().members().allowAdmin()) {
       case LOOPBACK -> origin.loopback();
       case TLS -> isOperator(origin);
       case NONE -> false;
@@ -69,7 +69,7 @@ final class AdminHandler {
   }
 
   private String describeAllowed() {
-    return switch (parts.settings().handOver().allowAdmin()) {
+    return switch (parts.plan().members().allowAdmin()) {
       case LOOPBACK -> "only from its own machine (allow-admin loopback)";
       case TLS -> "only with an operator certificate or credential (allow-admin tls)";
       case NONE -> "from nobody (allow-admin none)";

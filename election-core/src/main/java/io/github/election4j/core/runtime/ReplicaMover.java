@@ -207,8 +207,7 @@ final class ReplicaMover {
 
   private Transport open(NodeIdentity identity) throws IOException {
     return provider.open(
-        new TransportContext(
-            parts.settings().group(), identity.self(), identity.incarnationHint()));
+        new TransportContext(parts.plan().group(), identity.self(), identity.incarnationHint()));
   }
 
   private Optional<Transport> tryOpen(NodeIdentity identity) {

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.core.driver.VirtualTasks.Job;
 import io.github.election4j.core.log.MemberLog;
@@ -16,7 +15,8 @@ import io.github.election4j.core.machine.Effect.HandOverEnded;
 import io.github.election4j.core.machine.Effect.HandOverOutcome;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.platform.Deadline;
-import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.core.testkit.TestPlan;
+import io.github.election4j.core.testkit.TestSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ class CloseSequenceTest {
 
   @BeforeEach
   void electA() {
-    cluster = VirtualCluster.of(MEMBERS, StartOptions.DEFAULTS);
+    cluster = VirtualCluster.of(MEMBERS, TestPlan.local());
     cluster.members().forEach(member -> member.start(member.id().equals("a")));
     job.endsAfterInterrupt = Duration.ofMillis(500);
     member("a").register(job, Optional.empty());
@@ -62,8 +62,7 @@ class CloseSequenceTest {
     VirtualMember a = member("a");
     a.driver.ended().thenRun(() -> note("machine"));
     CloseSequence.begin(a.driver, a.view, a.platform, MemberLog.withoutMember())
-        .finish(
-            ElectionSettings.DEFAULTS.handOver().closeTimeout(), this::await, () -> note("port"));
+        .finish(TestSettings.LOCAL.handOver().closeTimeout(), this::await, () -> note("port"));
     pass(Duration.ofSeconds(10));
   }
 

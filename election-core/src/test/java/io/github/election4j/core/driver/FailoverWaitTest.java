@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.core.machine.Succession;
 import io.github.election4j.core.machine.Succession.Predecessor;
-import org.junit.jupiter.api.BeforeEach;
+import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,12 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @DisplayName("A new leader's wait for the work of its predecessor")
 class FailoverWaitTest {
 
-  private final FailoverWait wait = new FailoverWait();
-
-  @BeforeEach
-  void setLength() {
-    wait.setNanos(50);
-  }
+  private final FailoverWait wait = new FailoverWait(Duration.ofNanos(50));
 
   @Test
   @DisplayName("After a failover, the wait counts from the step in which the leadership began")

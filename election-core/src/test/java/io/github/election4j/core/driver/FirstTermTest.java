@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.core.testkit.TestOptions;
+import io.github.election4j.core.testkit.TestPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,7 +24,7 @@ class FirstTermTest {
   /** Runs a cluster that is created after {@code delay}, and returns the term of its leader. */
   private static long bootstrap(boolean fromClock, Duration delay) {
     VirtualCluster cluster =
-        VirtualCluster.of(MEMBERS, TestOptions.of(Duration.ZERO, Duration.ZERO, fromClock));
+        VirtualCluster.of(MEMBERS, TestPlan.local().firstTermFromClock(fromClock));
     cluster.pass(delay);
     cluster.startAll();
     cluster.pass(Duration.ofSeconds(5));

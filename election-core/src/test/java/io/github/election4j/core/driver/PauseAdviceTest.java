@@ -12,8 +12,7 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionException;
 import io.github.election4j.Member;
-import io.github.election4j.core.testkit.TestOptions;
-import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,8 +160,8 @@ class PauseAdviceTest {
     try (InMemoryNetwork network = new InMemoryNetwork()) {
       builder.volatileVotes().rehearse(false).transport(network.transport()).start().close();
     }
-    StartOptions options = TestOptions.stretchingUpTo(builder.stretchUpTo());
-    VirtualCluster cluster = VirtualCluster.of(MEMBERS, builder.settings(), options);
+    TestPlan plan = TestPlan.of(builder.settings()).stretchUpTo(builder.stretchUpTo());
+    VirtualCluster cluster = VirtualCluster.of(MEMBERS, plan);
     cluster.startAll();
     cluster.pass(Duration.ofMinutes(1));
     return cluster;

@@ -11,7 +11,7 @@ import io.github.election4j.Member;
 import io.github.election4j.core.machine.Effect.MembersOutcome;
 import io.github.election4j.core.machine.Effect.MembersProgress;
 import io.github.election4j.core.machine.Input;
-import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.wire.VoteRecord;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ class PendingCommandsTest {
 
   private static final Member A = Member.of("a", "a");
 
-  private final VirtualCluster cluster = VirtualCluster.of(List.of(A), StartOptions.DEFAULTS);
+  private final VirtualCluster cluster = VirtualCluster.of(List.of(A), TestPlan.local());
   private final VirtualMember a = cluster.member("a");
 
   private CompletableFuture<MembersProgress> propose(Member... members) {

@@ -9,12 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionEvent;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
-import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeIdentity;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.internal.report.MemberReport;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerRequest;
@@ -42,8 +41,8 @@ class RestartedPeerTest implements VirtualCluster.Observer {
   private final VirtualCluster cluster =
       new VirtualCluster(
           new VirtualCluster.Setup(
-              ElectionSettings.DEFAULTS,
-              MachineSettings.of(ElectionSettings.DEFAULTS),
+              TestSettings.LOCAL,
+              TestSettings.machine(TestSettings.LOCAL),
               false,
               id -> new SplittableRandom(id.hashCode()),
               Duration.ofMillis(1)),

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.SlowRestart;
-import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.core.testkit.TestPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ class StaggeredStartTest {
   private static final Duration START = Duration.ofSeconds(30);
 
   private final VirtualCluster cluster =
-      VirtualCluster.of(IDS.stream().map(id -> Member.of(id, id)).toList(), StartOptions.DEFAULTS);
+      VirtualCluster.of(IDS.stream().map(id -> Member.of(id, id)).toList(), TestPlan.local());
   private final List<String> warnings = new ArrayList<>();
 
   private void start(String id) {

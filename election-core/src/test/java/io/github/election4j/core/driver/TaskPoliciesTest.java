@@ -18,7 +18,7 @@ import io.github.election4j.Registration;
 import io.github.election4j.TaskStatus;
 import io.github.election4j.core.driver.VirtualTasks.Job;
 import io.github.election4j.core.machine.Input;
-import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.internal.report.StatusFlag;
 import java.io.IOException;
 import java.time.Duration;
@@ -45,7 +45,7 @@ class TaskPoliciesTest {
         IntStream.range(0, size)
             .mapToObj(i -> Member.of("m" + i, "m" + i).withPriority(size - i))
             .toList();
-    cluster = VirtualCluster.of(all, StartOptions.DEFAULTS);
+    cluster = VirtualCluster.of(all, TestPlan.local());
     cluster.startAll();
   }
 

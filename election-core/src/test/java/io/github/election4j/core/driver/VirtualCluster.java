@@ -14,8 +14,8 @@ import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.testkit.NodeClock;
 import io.github.election4j.core.testkit.SimulatedPlatform;
+import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.core.testkit.Timeline;
-import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
@@ -124,18 +124,14 @@ public final class VirtualCluster {
     this.observer = observer;
   }
 
-  /** Founders with the default settings, which have not started yet. */
-  static VirtualCluster of(List<Member> founders, StartOptions options) {
-    return of(founders, ElectionSettings.DEFAULTS, options);
-  }
-
-  static VirtualCluster of(List<Member> founders, ElectionSettings settings, StartOptions options) {
+  /** Founders that have not started yet. */
+  static VirtualCluster of(List<Member> founders, TestPlan plan) {
     VirtualCluster cluster =
         new VirtualCluster(
             new Setup(
-                settings,
-                GroupDriver.machineSettings(settings, options),
-                options.firstTermFromClock(),
+                plan.settings(),
+                plan.machineSettings(),
+                plan.build().members().firstTermFromClock(),
                 id -> new SplittableRandom(id.hashCode()),
                 Duration.ofNanos(500_000)),
             Observer.NONE);

@@ -12,8 +12,7 @@ import io.github.election4j.ElectionStatus;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.core.monitor.Monitor;
-import io.github.election4j.core.testkit.TestOptions;
-import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.RequestHeader;
@@ -37,7 +36,7 @@ class VirtualDiagnosisTest {
   private final VirtualCluster cluster =
       VirtualCluster.of(
           Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList(),
-          TestOptions.minimumFounders(2));
+          TestPlan.local().minimumFounders(2));
 
   @Test
   @DisplayName(
@@ -240,7 +239,7 @@ class VirtualDiagnosisTest {
   @DisplayName("By default, the warning of two initial members names the third")
   void missingFounder() {
     List<Member> founders = Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList();
-    VirtualCluster strict = VirtualCluster.of(founders, StartOptions.DEFAULTS);
+    VirtualCluster strict = VirtualCluster.of(founders, TestPlan.local());
     founders.forEach(member -> strict.crash(member.id()));
     strict.member("a").restart();
     strict.member("b").restart();

@@ -14,6 +14,8 @@ import io.github.election4j.core.monitor.Monitor;
 import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.replicas.facts.Listing;
 import io.github.election4j.core.runtime.ReplicaDriver;
+import io.github.election4j.core.testkit.TestPlan;
+import io.github.election4j.internal.engine.ElectionPlan;
 import io.github.election4j.spi.NonBlockingTransport;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +46,7 @@ public record WiredDriver(
       ElectionSettings settings,
       PublishedView.LeaseListener leaseListener,
       BiFunction<PublishedView, Monitor, Outputs> newOutputs) {
+    ElectionPlan plan = TestPlan.of(settings).build();
     LeaseMargin margin = new LeaseMargin();
     PublishedView view =
         new PublishedView(
@@ -64,12 +67,11 @@ public record WiredDriver(
             () -> new ElectionCounters.Events(0, 0),
             observation -> {});
     Monitor monitor =
-        new Monitor(
-            machine.self(), settings, machine.settings(), environment.platform(), log, sources);
+        new Monitor(machine.self(), plan, machine.settings(), environment.platform(), log, sources);
     Outputs outputs = newOutputs.apply(view, monitor);
-    GroupDriver driver = new GroupDriver(environment, machine, settings, view, outputs, log);
+    GroupDriver driver = new GroupDriver(environment, machine, plan, view, outputs, log);
     monitor.readTasksFrom(driver.work());
-    PeerHandler handler = new PeerHandler(driver, settings, outputs.listener(), log);
+    PeerHandler handler = new PeerHandler(driver, plan, outputs.listener(), log);
     return new WiredDriver(environment, view, log, outputs.transport(), monitor, driver, handler);
   }
 

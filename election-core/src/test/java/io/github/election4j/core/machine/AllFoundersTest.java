@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Activation;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import java.util.List;
@@ -88,13 +89,13 @@ class AllFoundersTest {
   @DisplayName("With four of five, three voters and an observer are too few, and four must wait")
   void betweenMajorityAndAll() {
     String[] list = {"a", "b", "c", "d", "e", "o:observer"};
-    MachineDriver a = founder(DEFAULTS.withMinimumFounders(4), list).pass(WAIT);
+    MachineDriver a = founder(TestSettings.withMinimumFounders(DEFAULTS, 4), list).pass(WAIT);
     assertFalse(grants(a, "o", list));
     assertFalse(grants(a, "b", list));
     assertFalse(grants(a, "c", list));
     assertTrue(grants(a, "d", list));
 
-    MachineDriver early = founder(DEFAULTS.withMinimumFounders(4), list);
+    MachineDriver early = founder(TestSettings.withMinimumFounders(DEFAULTS, 4), list);
     Stream.of("b", "c", "d").forEach(peer -> assertFalse(grants(early, peer, list)));
   }
 

@@ -12,6 +12,7 @@ import io.github.election4j.Activation;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Verdict;
@@ -208,7 +209,7 @@ class CandidacyTest {
   void noSpread() {
     MachineSettings normal = MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1);
     MachineSettings fixed =
-        new MachineSettings(
+        TestSettings.fixed(
             new MachineSettings.Timing(
                 normal.timing().heartbeatNanos(),
                 normal.timing().minElectionNanos(),

@@ -9,10 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionEvent.LeadershipLost;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Effect.HandOverOutcome;
 import io.github.election4j.core.machine.Effect.MembersOutcome;
+import io.github.election4j.core.testkit.TestPlan;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import io.github.election4j.wire.Verdict;
 import java.time.Duration;
@@ -79,7 +80,7 @@ class EndedTest {
     ElectionMachine machine =
         new ElectionMachine(
             new NodeIdentity(asking.members().get(1), 7, 99),
-            MachineSettings.of(ElectionSettings.DEFAULTS),
+            TestSettings.machine(TestSettings.LOCAL),
             Optional.empty(),
             asking.configuration(),
             new SplittableRandom(1));
@@ -99,13 +100,13 @@ class EndedTest {
 
   @Test
   @DisplayName(
-      "MachineSettings.of() preserves the configured yieldAfter period and heartbeat interval")
+      "The machine gets the configured yieldAfter period, and nine tenths of the heartbeat"
+          + " interval")
   void settings() {
-    MachineSettings settings =
-        MachineSettings.of(ElectionSettings.DEFAULTS, Duration.ofNanos(7), Duration.ZERO);
+    MachineSettings settings = TestPlan.local().yieldAfter(Duration.ofNanos(7)).machineSettings();
     assertEquals(7, settings.timing().yieldNanos());
     assertEquals(
-        ElectionSettings.DEFAULTS.timing().heartbeatInterval().toNanos(),
+        TestSettings.LOCAL.timing().heartbeatInterval().toNanos() / 10 * 9,
         settings.timing().heartbeatNanos());
   }
 }

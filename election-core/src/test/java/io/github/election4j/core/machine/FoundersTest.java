@@ -12,6 +12,7 @@ import io.github.election4j.Activation;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
@@ -40,7 +41,7 @@ class FoundersTest {
 
   /** Two of three may bootstrap. {@link AllFoundersTest} covers the default. */
   static final MachineSettings SETTINGS =
-      MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1).withMinimumFounders(2);
+      TestSettings.withMinimumFounders(MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1), 2);
 
   /** How long a founder with {@link #SETTINGS} waits for answers, in milliseconds. */
   static final long WAIT = 500 + 2 * MachineDriver.MIN_ELECTION;
@@ -58,7 +59,10 @@ class FoundersTest {
   static MachineDriver founder(Activation activation, Optional<VoteRecord> record, String... ids) {
     List<Member> members = MachineDriver.membersOf(ids);
     return new MachineDriver(
-        members, listOf(ids), MachineDriver.settings(activation, 1).withMinimumFounders(2), record);
+        members,
+        listOf(ids),
+        TestSettings.withMinimumFounders(MachineDriver.settings(activation, 1), 2),
+        record);
   }
 
   private static Verdict preVote(MachineDriver asked, String from, Configuration list) {

@@ -6,11 +6,10 @@ package io.github.election4j.core.machine;
 
 import io.github.election4j.Activation;
 import io.github.election4j.ElectionEvent;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.driver.VirtualCluster;
-import io.github.election4j.core.testkit.TestOptions;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
@@ -185,7 +184,7 @@ final class MachineDriver {
 
   /** Settings with which a leader yields to a higher priority after {@code yieldMillis}. */
   static MachineSettings settings(Activation activation, int minimumQuorum, long yieldMillis) {
-    return new MachineSettings(
+    return TestSettings.fixed(
         new MachineSettings.Timing(
             HEARTBEAT * MILLISECOND,
             MIN_ELECTION * MILLISECOND,
@@ -205,8 +204,8 @@ final class MachineDriver {
   static VirtualCluster.Setup setup(
       MachineSettings settings, Function<String, RandomGenerator> randoms) {
     return new VirtualCluster.Setup(
-        ElectionSettings.DEFAULTS,
-        settings.withMinimumFounders(TestOptions.MAJORITY),
+        TestSettings.LOCAL,
+        TestSettings.withMinimumFounders(settings, TestSettings.MAJORITY),
         false,
         randoms,
         Duration.ofMillis(1));

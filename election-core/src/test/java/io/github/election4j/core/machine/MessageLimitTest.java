@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Activation;
 import io.github.election4j.Member;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ControlReply;
@@ -45,8 +46,9 @@ class MessageLimitTest {
 
   private static MachineDriver leaderOfThree(int maxBytes) {
     MachineSettings settings =
-        MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1)
-            .with(new MessageLimit(MessageLimit.NONE.group(), maxBytes, false));
+        TestSettings.withLimit(
+            MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1),
+            new MessageLimit(MessageLimit.NONE.group(), maxBytes, false));
     List<Member> members = MachineDriver.membersOf("a", "b", "c");
     return new MachineDriver(
             members, MachineDriver.bootstrapped(members), settings, Optional.empty())

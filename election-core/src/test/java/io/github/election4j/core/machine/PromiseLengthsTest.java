@@ -7,7 +7,7 @@ package io.github.election4j.core.machine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.Election;
-import io.github.election4j.ElectionSettings;
+import io.github.election4j.core.testkit.TestSettings;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PromiseLengthsTest {
 
   private static final long MILLISECOND = MachineDriver.MILLISECOND;
-  private static final MachineSettings FIXED = MachineSettings.of(ElectionSettings.DEFAULTS);
+  private static final MachineSettings FIXED = TestSettings.machine(TestSettings.LOCAL);
   private static final MachineSettings SETTINGS = FIXED.stretchingUpTo(2_000 * MILLISECOND);
 
   @ParameterizedTest(name = "After a peer refuses a promise of {0} ms, a member requests {1} ms")
@@ -30,7 +30,7 @@ class PromiseLengthsTest {
               + " {0} ms")
   @CsvSource({"2000,1000", "1100,1000", "1000,500"})
   void stepsBelowTheDefault(long refused, long next) {
-    MachineSettings defaults = MachineSettings.of(Election.builder().settings());
+    MachineSettings defaults = TestSettings.machine(Election.builder().settings());
 
     assertEquals(next * MILLISECOND, defaults.shorterThan(refused * MILLISECOND));
     assertEquals(500 * MILLISECOND, defaults.minPromiseNanos());

@@ -11,6 +11,7 @@ import io.github.election4j.Activation;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Succession.Predecessor;
+import io.github.election4j.core.testkit.TestSettings;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -24,7 +25,7 @@ class SuccessionTest {
     return new MachineDriver(
         members,
         Configurations.bootstrap(members),
-        MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1).withMinimumFounders(2),
+        TestSettings.withMinimumFounders(MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1), 2),
         Optional.empty());
   }
 

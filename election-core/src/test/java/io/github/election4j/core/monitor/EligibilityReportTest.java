@@ -7,16 +7,15 @@ package io.github.election4j.core.monitor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.driver.context.Eligibility.Reason;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Lease;
-import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.wire.ConfigurationId;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +35,7 @@ class EligibilityReportTest {
           () -> A,
           77,
           "default",
-          MachineSettings.of(ElectionSettings.DEFAULTS),
+          TestSettings.machine(TestSettings.LOCAL),
           clock,
           new PeerStatsTable(),
           new LeaderSilence(1, () -> 100, clock.nanoTime()));

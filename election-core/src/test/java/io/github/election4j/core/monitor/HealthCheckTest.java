@@ -9,15 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionHealth;
 import io.github.election4j.ElectionHealth.Condition;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Lease;
-import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.wire.Configuration;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +104,7 @@ class HealthCheckTest {
         () -> Member.of(id, "place-" + id),
         1,
         "default",
-        MachineSettings.of(ElectionSettings.DEFAULTS),
+        TestSettings.machine(TestSettings.LOCAL),
         clock,
         new PeerStatsTable(),
         new LeaderSilence(1, () -> 100, clock.nanoTime()));

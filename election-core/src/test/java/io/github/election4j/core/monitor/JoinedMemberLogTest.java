@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.ElectionCounters.Events;
 import io.github.election4j.ElectionEvent;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
@@ -18,9 +17,10 @@ import io.github.election4j.core.log.LoggedLines;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Lease;
-import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.core.testkit.TestPlan;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerRequest.Release;
 import io.github.election4j.wire.PeerRequest.VoteRequest;
@@ -55,8 +55,8 @@ class JoinedMemberLogTest {
   private final Monitor monitor =
       new Monitor(
           Member.of("c", "h:3"),
-          ElectionSettings.DEFAULTS,
-          MachineSettings.of(ElectionSettings.DEFAULTS),
+          TestPlan.local().build(),
+          TestSettings.machine(TestSettings.LOCAL),
           clock,
           log,
           new Monitor.Sources(

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionCounters.Writes;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.testkit.TestSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Warnings about late timers, late replies and slow writes")
 class LatencyWarningsTest {
 
-  private static final MachineSettings FIXED = MachineSettings.of(ElectionSettings.DEFAULTS);
+  private static final MachineSettings FIXED = TestSettings.machine(TestSettings.LOCAL);
   private static final String ADAPT =
       "or let the timeouts adapt on all members: remove the timing settings, or set stretch-up-to"
           + " to 1 s.";

@@ -8,18 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.driver.context.Eligibility;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Lease;
-import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.machine.SlowRestart;
 import io.github.election4j.core.platform.ManualPlatform;
 import io.github.election4j.core.replicas.explain.Caution;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerReply.HeartbeatReply;
@@ -61,7 +60,7 @@ class SilenceWarningsTest {
           () -> SELF,
           77,
           "default",
-          MachineSettings.of(ElectionSettings.DEFAULTS),
+          TestSettings.machine(TestSettings.LOCAL),
           clock,
           peers,
           leader);

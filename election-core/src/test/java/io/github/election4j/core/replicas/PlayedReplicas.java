@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.replicas;
 
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
@@ -17,6 +16,7 @@ import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.ReportDetails;
 import io.github.election4j.core.replicas.facts.Silence;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.internal.settings.ReplicaIds;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
@@ -39,7 +39,7 @@ abstract class PlayedReplicas {
   static final long STEP = SECOND / 10;
   static final long STALENESS = 10 * SECOND;
   static final MachineSettings SETTINGS =
-      MachineSettings.of(ElectionSettings.DEFAULTS).stretchingUpTo(2 * SECOND);
+      TestSettings.machine(TestSettings.LOCAL).stretchingUpTo(2 * SECOND);
 
   static final long ORIGIN = -7;
   static final long HOUR = 3_600 * SECOND;

@@ -8,10 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
-import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.replicas.facts.Times;
-import io.github.election4j.core.testkit.TestOptions;
+import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.internal.engine.ReplicaList;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,8 +29,7 @@ class WaitsPageTest {
 
   private final ElectionBuilder defaults = Election.builder("a");
   private final MachineSettings machine =
-      GroupDriver.machineSettings(
-          defaults.settings(), TestOptions.stretchingUpTo(defaults.stretchUpTo()));
+      TestPlan.of(defaults.settings()).stretchUpTo(defaults.stretchUpTo()).machineSettings();
 
   @Test
   @DisplayName(

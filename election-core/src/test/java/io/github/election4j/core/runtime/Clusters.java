@@ -11,6 +11,8 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.NotLeaderException;
 import io.github.election4j.PeerStatus;
+import io.github.election4j.core.testkit.TestPlan;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import io.github.election4j.wire.Configuration;
@@ -55,22 +57,21 @@ final class Clusters {
   static ElectionSettings settings(
       long heartbeat, long shortestElection, long longestElection, long rpc) {
     Duration shortest = Duration.ofMillis(shortestElection);
-    return ElectionSettings.DEFAULTS
-        .withTiming(
+    return TestPlan.local()
+        .timing(
             new ElectionSettings.Timing(
                 Duration.ofMillis(heartbeat),
                 shortest,
                 Duration.ofMillis(longestElection),
                 Duration.ofMillis(rpc)))
-        .withLease(
-            new ElectionSettings.Lease(
-                shortest, 0.1, ElectionSettings.DEFAULTS.lease().activation()))
-        .withHandOver(
+        .lease(new ElectionSettings.Lease(shortest, 0.1, TestSettings.LOCAL.lease().activation()))
+        .handOver(
             new ElectionSettings.HandOver(
                 Duration.ofSeconds(20),
                 Duration.ofSeconds(30),
                 false,
-                ElectionSettings.AllowAdmin.LOOPBACK));
+                ElectionSettings.AllowAdmin.LOOPBACK))
+        .settings();
   }
 
   static ElectionBuilder builder(String id, ElectionSettings settings) {

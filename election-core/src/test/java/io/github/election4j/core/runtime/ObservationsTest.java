@@ -18,8 +18,8 @@ import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.internal.engine.ElectionPlan;
-import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.spi.ElectionObserverProvider;
 import io.github.election4j.spi.Observation;
 import io.github.election4j.spi.Observation.Activity;
@@ -66,7 +66,7 @@ class ObservationsTest {
     for (String id : List.of("a", "b")) {
       Observed observed = new Observed();
       observers.put(id, observed);
-      members.put(id, new CoreElectionEngine().start(plan(id, observed), StartOptions.DEFAULTS));
+      members.put(id, new CoreElectionEngine().start(plan(id, observed)));
     }
     for (Election member : members.values()) {
       member.awaitLeader(BOUND);
@@ -87,17 +87,11 @@ class ObservationsTest {
 
   private ElectionPlan plan(
       String id, List<String> ids, ElectionSettings settings, ElectionObserverProvider observer) {
-    return new ElectionPlan(
-        Member.of(id, id),
-        ids.stream().map(each -> Member.of(each, each)).toList(),
-        settings,
-        new ElectionPlan.Seams(network.transport(), new ElectionPlan.Storage.Volatile()),
-        new ElectionPlan.UserCode(
-            List.of(),
-            ElectionPlan.UserThreads.VIRTUAL,
-            Optional.empty(),
-            false,
-            List.of(observer)));
+    return TestPlan.of(settings)
+        .members(Member.of(id, id), ids.stream().map(each -> Member.of(each, each)).toList())
+        .transport(network.transport())
+        .observer(observer)
+        .build();
   }
 
   private String leader() {
@@ -139,8 +133,9 @@ class ObservationsTest {
     CountDownLatch release = new CountDownLatch(1);
     Observed late = new Observed();
     ElectionSettings settings =
-        Clusters.QUICK.withHandOver(
-            new HandOver(Duration.ZERO, Duration.ofMillis(500), false, AllowAdmin.NONE));
+        TestPlan.of(Clusters.QUICK)
+            .handOver(new HandOver(Duration.ZERO, Duration.ofMillis(500), false, AllowAdmin.NONE))
+            .settings();
     Election alone =
         new CoreElectionEngine()
             .start(
@@ -151,8 +146,7 @@ class ObservationsTest {
                     election -> {
                       release.await();
                       return late.observe(election);
-                    }),
-                StartOptions.DEFAULTS);
+                    }));
     try {
       assertEquals("c", alone.awaitLeader(BOUND).id());
       alone.close();
@@ -227,7 +221,7 @@ class ObservationsTest {
     Observed observed = new Observed();
     Election follower =
         new CoreElectionEngine(new HostRegistry(clock))
-            .start(plan("c", List.of("c", "d"), Clusters.CALM, observed), StartOptions.DEFAULTS);
+            .start(plan("c", List.of("c", "d"), Clusters.CALM, observed));
     try (follower;
         Transport leader =
             network.transport().open(new TransportContext("default", Member.of("d", "d"), 1))) {

@@ -20,8 +20,8 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.internal.engine.ElectionPlan;
-import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.testkit.Await;
 import java.time.Duration;
 import java.util.List;
@@ -43,9 +43,11 @@ class RuntimeEndTest {
   private static final ElectionSettings QUICK = Clusters.settings(5, 20, 40, 20);
 
   private static ElectionSettings quick(Duration taskGrace, Duration closeTimeout) {
-    return QUICK.withHandOver(
-        new ElectionSettings.HandOver(
-            taskGrace, closeTimeout, false, ElectionSettings.AllowAdmin.LOOPBACK));
+    return TestPlan.of(QUICK)
+        .handOver(
+            new ElectionSettings.HandOver(
+                taskGrace, closeTimeout, false, ElectionSettings.AllowAdmin.LOOPBACK))
+        .settings();
   }
 
   private static ElectionBuilder member(HangingTransport transport, String... ids) {
@@ -277,18 +279,15 @@ class RuntimeEndTest {
     HangingTransport transport = new HangingTransport();
     Member self = Member.of("never", "127.0.0.1:1");
     ElectionPlan plan =
-        new ElectionPlan(
-            self,
-            List.of(self),
-            QUICK,
-            new ElectionPlan.Seams(transport, new ElectionPlan.Storage.Custom(store)),
-            new ElectionPlan.UserCode(
-                List.of(), ElectionPlan.UserThreads.VIRTUAL, Optional.empty(), false, List.of()));
+        TestPlan.of(QUICK)
+            .members(self, List.of(self))
+            .transport(transport)
+            .storage(new ElectionPlan.Storage.Custom(store))
+            .build();
     // On a real clock, the start would stop waiting for the write after an election timeout.
     CoreElectionEngine engine = new CoreElectionEngine(new HostRegistry(new ManualPlatform()));
 
-    ElectionException refused =
-        assertThrows(ElectionException.class, () -> engine.start(plan, StartOptions.DEFAULTS));
+    ElectionException refused = assertThrows(ElectionException.class, () -> engine.start(plan));
     assertTrue(refused.getMessage().contains("no space left"), refused.getMessage());
     assertTrue(store.isClosed());
     assertEquals(0, transport.open());
@@ -306,21 +305,14 @@ class RuntimeEndTest {
     Observed observed = new Observed();
     Member self = Member.of("early", "early");
     ElectionPlan plan =
-        new ElectionPlan(
-            self,
-            List.of(self, Member.of("peer", "peer")),
-            QUICK,
-            new ElectionPlan.Seams(transport, new ElectionPlan.Storage.Custom(new TestStore())),
-            new ElectionPlan.UserCode(
-                List.of(),
-                ElectionPlan.UserThreads.VIRTUAL,
-                Optional.empty(),
-                false,
-                List.of(observed)));
+        TestPlan.of(QUICK)
+            .members(self, List.of(self, Member.of("peer", "peer")))
+            .transport(transport)
+            .storage(new ElectionPlan.Storage.Custom(new TestStore()))
+            .observer(observed)
+            .build();
 
-    assertThrows(
-        NoClassDefFoundError.class,
-        () -> new CoreElectionEngine().start(plan, StartOptions.DEFAULTS));
+    assertThrows(NoClassDefFoundError.class, () -> new CoreElectionEngine().start(plan));
 
     Await.until("the observer is closed", observed::isClosed);
     assertEquals(Role.CLOSED, observed.election().orElseThrow().status().role());

@@ -17,8 +17,8 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.internal.engine.ElectionPlan;
-import io.github.election4j.internal.engine.StartOptions;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
@@ -31,7 +31,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -210,8 +209,7 @@ class SideBySideTest {
     List<Election> elections = new ArrayList<>();
     try {
       for (int group = 0; group < GROUPS; group++) {
-        elections.add(
-            engine.start(withGrantingPeers("g" + group, onHeartbeat), StartOptions.DEFAULTS));
+        elections.add(engine.start(withGrantingPeers("g" + group, onHeartbeat)));
         // The groups start at times that are spread over a whole interval.
         platform.elapse(interval.dividedBy(GROUPS));
       }
@@ -240,12 +238,10 @@ class SideBySideTest {
             sent.receiver().replied(sent.grant());
           }
         };
-    return new ElectionPlan(
-        PlayedPeers.MEMBERS.getFirst(),
-        PlayedPeers.MEMBERS,
-        SETTINGS.withGroup(group),
-        new ElectionPlan.Seams(peers, new ElectionPlan.Storage.Volatile()),
-        new ElectionPlan.UserCode(
-            List.of(), ElectionPlan.UserThreads.VIRTUAL, Optional.empty(), false, List.of()));
+    return TestPlan.of(SETTINGS)
+        .group(group)
+        .members(PlayedPeers.MEMBERS.getFirst(), PlayedPeers.MEMBERS)
+        .transport(peers)
+        .build();
   }
 }

@@ -10,12 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
-import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.driver.VirtualCluster;
 import io.github.election4j.core.driver.VirtualMember;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.runtime.StatusQueries;
-import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.internal.report.StatusFlag;
 import io.github.election4j.wire.VoteRecord;
 import java.net.SocketTimeoutException;
@@ -157,13 +156,12 @@ class StatusVerdictTest {
         }
       }
       isHarmless = random.nextInt(20) > 0;
-      ElectionSettings settings =
-          ElectionSettings.DEFAULTS.withMinimumQuorum(isHarmless ? 1 : size);
+      ElectionSettings settings = TestPlan.local().minimumQuorum(isHarmless ? 1 : size).settings();
       cluster =
           new VirtualCluster(
               new VirtualCluster.Setup(
                   settings,
-                  GroupDriver.machineSettings(settings, StartOptions.DEFAULTS),
+                  TestPlan.of(settings).machineSettings(),
                   false,
                   id -> random.split(),
                   Duration.ofMillis(1)),

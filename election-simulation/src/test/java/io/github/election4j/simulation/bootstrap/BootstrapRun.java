@@ -9,7 +9,7 @@ import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Nanos;
 import io.github.election4j.core.testkit.Violation;
-import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.internal.engine.ElectionPlan;
 import io.github.election4j.simulation.messages.PlayedCluster;
 import io.github.election4j.simulation.messages.SimulatedNode;
 import java.util.ArrayList;
@@ -164,7 +164,7 @@ public final class BootstrapRun extends FoundersRun {
         common.stream()
             .anyMatch(
                 member ->
-                    minimumFounders == StartOptions.ALL_FOUNDERS
+                    minimumFounders == ElectionPlan.ALL_FOUNDERS
                         || hasRunFor(enough, nodes().get(member)));
     if (isOneCluster || both.size() == 1 || couldKnow) {
       throw new Violation(

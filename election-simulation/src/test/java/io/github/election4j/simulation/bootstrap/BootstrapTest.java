@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.core.testkit.TestOptions;
-import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.core.testkit.TestSettings;
+import io.github.election4j.internal.engine.ElectionPlan;
 import io.github.election4j.simulation.bootstrap.BootstrapRun.BootstrapPlan;
 import io.github.election4j.simulation.checks.LongSearch;
 import java.util.Optional;
@@ -84,10 +84,10 @@ class BootstrapTest {
   void lateFounderWhileHeartbeatsAreRepeated() {
     assertEquals(
         Optional.empty(),
-        new BootstrapRun(BootstrapPlan.random(492), TestOptions.MAJORITY).violation());
+        new BootstrapRun(BootstrapPlan.random(492), TestSettings.MAJORITY).violation());
     assertEquals(
         Optional.empty(),
-        new BootstrapRun(BootstrapPlan.random(1067), TestOptions.MAJORITY).violation());
+        new BootstrapRun(BootstrapPlan.random(1067), TestSettings.MAJORITY).violation());
   }
 
   @Test
@@ -98,9 +98,9 @@ class BootstrapTest {
   void anyNumber() {
     long beyondReach = 0;
     for (long seed = 1; seed <= RUNS; seed++) {
-      BootstrapRun run = new BootstrapRun(BootstrapPlan.random(seed), TestOptions.MAJORITY);
+      BootstrapRun run = new BootstrapRun(BootstrapPlan.random(seed), TestSettings.MAJORITY);
       run.run();
-      new BootstrapRun(BootstrapPlan.random(seed), StartOptions.ALL_FOUNDERS).run();
+      new BootstrapRun(BootstrapPlan.random(seed), ElectionPlan.ALL_FOUNDERS).run();
       beyondReach += run.wasBeyondReach() ? 1 : 0;
     }
     assertTrue(beyondReach < RUNS / 4, beyondReach + " runs had two clusters beyond reach");
@@ -111,14 +111,14 @@ class BootstrapTest {
   @DisplayName(
       "By default, two lists whose only common member starts late form at most one cluster")
   void commonMemberStartsLate(long seed) {
-    BootstrapRun run = new BootstrapRun(BootstrapPlan.random(seed), StartOptions.ALL_FOUNDERS);
+    BootstrapRun run = new BootstrapRun(BootstrapPlan.random(seed), ElectionPlan.ALL_FOUNDERS);
 
     assertEquals(Optional.empty(), run.violation());
     assertFalse(run.wasBeyondReach());
   }
 
   private static void runBoth(BootstrapPlan plan) {
-    new BootstrapRun(plan, StartOptions.ALL_FOUNDERS).run();
-    new BootstrapRun(plan, TestOptions.MAJORITY).run();
+    new BootstrapRun(plan, ElectionPlan.ALL_FOUNDERS).run();
+    new BootstrapRun(plan, TestSettings.MAJORITY).run();
   }
 }

@@ -14,6 +14,7 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.replicas.facts.Listing;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.testkit.Invariant;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.internal.engine.ReplicaList;
 import io.github.election4j.simulation.bytes.network.NameService;
@@ -111,7 +112,8 @@ public final class GrowthRun {
   private void start(
       ReplicaCluster cluster, ReplicaPlan plan, int host, Map<Member, Replica> running) {
     MachineSettings machine =
-        plan.machineSettings().with(cluster.network().messageLimit(plan.settings().group()));
+        TestSettings.withLimit(
+            plan.machineSettings(), cluster.network().messageLimit(plan.settings().group()));
     ReplicaSettings settings =
         new ReplicaSettings(
             members.get(host),

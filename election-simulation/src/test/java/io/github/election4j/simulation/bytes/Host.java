@@ -11,8 +11,8 @@ import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.testkit.NodeClock;
-import io.github.election4j.core.testkit.TestOptions;
-import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.core.testkit.TestPlan;
+import io.github.election4j.internal.engine.ElectionPlan;
 import io.github.election4j.simulation.bytes.network.NameService;
 import io.github.election4j.simulation.bytes.network.Network;
 import io.github.election4j.simulation.bytes.network.TransportPlatform;
@@ -149,9 +149,7 @@ public final class Host {
     ElectionMachine machine =
         new ElectionMachine(
             new NodeIdentity(self, 1, identity),
-            GroupDriver.machineSettings(group.settings(), drawOptions(group))
-                .withMinimumFounders(run.plan().minimumFounders())
-                .with(network.messageLimit(group.name())),
+            GroupDriver.machineSettings(drawPlan(group), network.messageLimit(group.name())),
             loaded,
             Configurations.bootstrap(founders),
             parts.core().newRandom());
@@ -166,12 +164,16 @@ public final class Host {
     }
   }
 
-  private StartOptions drawOptions(GroupRecord group) {
+  private ElectionPlan drawPlan(GroupRecord group) {
     Duration timeout = group.settings().timing().minElectionTimeout();
     // An empty founder waits for a leader whose times stretch no further than its own.
     List<Integer> ceilings = run.plan().ceilings();
     int ceiling = wasWiped ? Collections.max(ceilings) : run.dice().oneOf(ceilings);
-    return TestOptions.of(run.plan().yieldAfter(), timeout.multipliedBy(ceiling), false);
+    return TestPlan.of(group.settings())
+        .yieldAfter(run.plan().yieldAfter())
+        .stretchUpTo(timeout.multipliedBy(ceiling))
+        .minimumFounders(run.plan().minimumFounders())
+        .build();
   }
 
   /** Closes the member of a group, and starts it again in the same process after a time. */

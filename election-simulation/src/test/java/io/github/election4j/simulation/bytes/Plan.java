@@ -11,7 +11,8 @@ import io.github.election4j.Activation;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.driver.timeouts.DelayTracker;
-import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.core.testkit.TestPlan;
+import io.github.election4j.internal.engine.ElectionPlan;
 import io.github.election4j.simulation.replicas.ReplicaPlan;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ public record Plan(
 
   /** Half of the plans wait for all founders, as by default. In the others a majority suffices. */
   int minimumFounders() {
-    return faults.size() % 2 == 0 ? StartOptions.ALL_FOUNDERS : founders / 2 + 1;
+    return faults.size() % 2 == 0 ? ElectionPlan.ALL_FOUNDERS : founders / 2 + 1;
   }
 
   static Plan draw(Dice dice) {
@@ -129,7 +130,12 @@ public record Plan(
         3,
         false,
         IntStream.range(0, groups)
-            .mapToObj(i -> settings("g" + i, 1, 0.1, false).withTiming(timing).withLease(lease))
+            .mapToObj(
+                i ->
+                    TestPlan.of(settings("g" + i, 1, 0.1, false))
+                        .timing(timing)
+                        .lease(lease)
+                        .settings())
             .toList(),
         Duration.ZERO,
         true,

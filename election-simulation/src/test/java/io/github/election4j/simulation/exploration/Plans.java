@@ -7,6 +7,7 @@ package io.github.election4j.simulation.exploration;
 import io.github.election4j.Activation;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.MachineSettings.Timing;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.simulation.exploration.ExplorationPlan.Behaviour;
 import io.github.election4j.simulation.exploration.ExplorationPlan.Bounds;
 import io.github.election4j.simulation.exploration.ExplorationPlan.TimeModel;
@@ -30,7 +31,7 @@ final class Plans {
 
   /** All times are one or two units, so that few moments differ. */
   private static MachineSettings coarse() {
-    return new MachineSettings(
+    return TestSettings.fixed(
         new Timing(10, 20, 20, 1_000, 0), 20, 0, 1, Activation.WHEN_EXCLUSIVE);
   }
 
@@ -41,7 +42,7 @@ final class Plans {
    * may set them, so that nothing but the promises keeps one lease from the next.
    */
   private static MachineSettings tight() {
-    return new MachineSettings(
+    return TestSettings.fixed(
         new Timing(SLOW_TICK, SLOW_TICK, SLOW_TICK, 100 * SLOW_TICK, 0),
         2 * FAST_TICK,
         DRIFT,

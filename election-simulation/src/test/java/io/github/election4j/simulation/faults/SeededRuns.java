@@ -4,9 +4,9 @@
  */
 package io.github.election4j.simulation.faults;
 
-import io.github.election4j.core.testkit.TestOptions;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.core.testkit.Violation;
-import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.internal.engine.ElectionPlan;
 import io.github.election4j.simulation.bootstrap.BootstrapRun;
 import io.github.election4j.simulation.bootstrap.EmptyStartRun;
 import io.github.election4j.simulation.bootstrap.GatheringRun;
@@ -38,9 +38,9 @@ public final class SeededRuns implements MutantSearch {
     Run run =
         switch (ground) {
           case FOUNDERS ->
-              new BootstrapRun(BootstrapRun.BootstrapPlan.random(seed), TestOptions.MAJORITY);
+              new BootstrapRun(BootstrapRun.BootstrapPlan.random(seed), TestSettings.MAJORITY);
           case ALL_FOUNDERS ->
-              new BootstrapRun(BootstrapRun.BootstrapPlan.random(seed), StartOptions.ALL_FOUNDERS);
+              new BootstrapRun(BootstrapRun.BootstrapPlan.random(seed), ElectionPlan.ALL_FOUNDERS);
           case GATHERING -> new GatheringRun(GatheringRun.GatheringPlan.random(seed));
           case EMPTY_START -> new EmptyStartRun(seed);
           case SURVIVORS -> new SurvivorsRun(seed);

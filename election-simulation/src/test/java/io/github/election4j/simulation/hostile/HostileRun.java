@@ -8,7 +8,7 @@ import io.github.election4j.Member;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Recovery;
 import io.github.election4j.core.testkit.Invariant;
-import io.github.election4j.core.testkit.TestOptions;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.hostile.Attack.Intruder;
 import io.github.election4j.simulation.messages.Messenger;
@@ -82,7 +82,7 @@ final class HostileRun extends PlayedCluster {
   /** A member that is the intruder does not take part in the first election. */
   @Override
   public int minimumFounders() {
-    return intruder.isMember() ? TestOptions.MAJORITY : super.minimumFounders();
+    return intruder.isMember() ? TestSettings.MAJORITY : super.minimumFounders();
   }
 
   @Override

@@ -9,10 +9,10 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Nanos;
 import io.github.election4j.core.testkit.NodeClock;
-import io.github.election4j.core.testkit.TestOptions;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.core.testkit.Timeline;
 import io.github.election4j.core.testkit.Violation;
-import io.github.election4j.internal.engine.StartOptions;
+import io.github.election4j.internal.engine.ElectionPlan;
 import io.github.election4j.simulation.checks.Exclusivity;
 import io.github.election4j.simulation.checks.Predecessors;
 import io.github.election4j.simulation.checks.Roster;
@@ -99,7 +99,7 @@ public abstract class Cluster {
 
   /** Half of the runs wait for all founders, as by default. In the others a majority suffices. */
   public int minimumFounders() {
-    return plan.id().seed() % 2 == 0 ? StartOptions.ALL_FOUNDERS : TestOptions.MAJORITY;
+    return plan.id().seed() % 2 == 0 ? ElectionPlan.ALL_FOUNDERS : TestSettings.MAJORITY;
   }
 
   public World world() {

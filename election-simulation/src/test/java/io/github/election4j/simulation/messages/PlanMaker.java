@@ -10,6 +10,7 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.MachineSettings.Timing;
 import io.github.election4j.core.testkit.Nanos;
 import io.github.election4j.core.testkit.NodeClock;
+import io.github.election4j.core.testkit.TestSettings;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -276,7 +277,7 @@ final class PlanMaker {
       for (int index = 0; index < size; index++) {
         long promise = samePromise ? minElection : promise(heartbeat, minElection, random.split());
         settings.add(
-            new MachineSettings(
+            TestSettings.fixed(
                 new Timing(heartbeat, minElection, maxElection, 10 * maxElection, 0),
                 promise,
                 drift,
@@ -309,7 +310,7 @@ final class PlanMaker {
           random.nextInt(3) == 0 && unlikeQuorums
               ? 1 + random.nextInt(voters)
               : usual.minimumQuorum();
-      return new MachineSettings(
+      return TestSettings.fixed(
           new Timing(heartbeat, minElection, maxElection, 10 * maxElection, 0),
           promise(heartbeat, minElection, random.split()),
           DRIFTS[random.nextInt(DRIFTS.length)],

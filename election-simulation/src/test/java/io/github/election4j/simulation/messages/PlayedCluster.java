@@ -12,6 +12,7 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Nanos;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.core.testkit.Timeline;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.checks.Run;
@@ -55,7 +56,7 @@ public abstract class PlayedCluster extends Cluster implements Run, Watch {
   }
 
   public static MachineSettings withElectionAfter(long min, long max) {
-    return new MachineSettings(
+    return TestSettings.fixed(
         new MachineSettings.Timing(HEARTBEAT, min, max, 60 * HEARTBEAT, 0),
         3 * HEARTBEAT,
         0.1,

@@ -5,8 +5,8 @@
 package io.github.election4j.simulation.messages;
 
 import io.github.election4j.Election;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.testkit.TestSettings;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -34,9 +34,8 @@ public record SettingsPlan(List<MachineSettings> atFirst, List<MachineSettings> 
   private static List<MachineSettings> mixed(int nodes, long mix) {
     return IntStream.range(0, nodes)
         .mapToObj(
-            node ->
-                (mix >> node & 1) == 0 ? ElectionSettings.DEFAULTS : Election.builder().settings())
-        .map(MachineSettings::of)
+            node -> (mix >> node & 1) == 0 ? TestSettings.LOCAL : Election.builder().settings())
+        .map(TestSettings::machine)
         .toList();
   }
 
@@ -50,20 +49,14 @@ public record SettingsPlan(List<MachineSettings> atFirst, List<MachineSettings> 
 
   private static MachineSettings yielding(MachineSettings settings, long steadyNanos) {
     MachineSettings.Timing timing = settings.timing();
-    return new MachineSettings(
+    return TestSettings.withTiming(
+        settings,
         new MachineSettings.Timing(
             timing.heartbeatNanos(),
             timing.minElectionNanos(),
             timing.maxElectionNanos(),
             timing.handOverNanos(),
-            steadyNanos),
-        settings.promiseNanos(),
-        settings.maxClockDrift(),
-        settings.minimumQuorum(),
-        settings.activation(),
-        settings.maxPromiseNanos(),
-        settings.messageLimit(),
-        settings.minimumFounders());
+            steadyNanos));
   }
 
   boolean hasOneMinimumQuorum() {

@@ -8,7 +8,6 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
@@ -17,7 +16,8 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.NodeClock;
-import io.github.election4j.core.testkit.TestOptions;
+import io.github.election4j.core.testkit.TestPlan;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.simulation.messages.Cluster.World;
 import io.github.election4j.simulation.messages.NodeFaults.Hazard;
 import io.github.election4j.wire.Configuration;
@@ -110,7 +110,7 @@ public final class SimulatedNode {
           case 1 -> usual.handOver().taskGrace().multipliedBy(2);
           default -> usual.handOver().taskGrace();
         };
-    return usual.withHandOver(handOver(cluster.taskGrace(grace)));
+    return TestPlan.of(usual).handOver(handOver(cluster.taskGrace(grace))).settings();
   }
 
   private ElectionSettings electionSettings(MachineSettings planned) {
@@ -139,8 +139,10 @@ public final class SimulatedNode {
     Duration yieldAfter = Duration.ofNanos(planned.timing().yieldNanos());
     long ceiling =
         planned.stretched(planned.timing().minElectionNanos(), planned.maxPromiseNanos());
-    return GroupDriver.machineSettings(
-        electionSettings(planned), TestOptions.of(yieldAfter, Duration.ofNanos(ceiling), false));
+    return TestPlan.of(electionSettings(planned))
+        .yieldAfter(yieldAfter)
+        .stretchUpTo(Duration.ofNanos(ceiling))
+        .machineSettings();
   }
 
   NodeClock clock() {
@@ -218,7 +220,7 @@ public final class SimulatedNode {
     ElectionMachine machine =
         new ElectionMachine(
             identity,
-            settings().withMinimumFounders(cluster.minimumFounders()),
+            TestSettings.withMinimumFounders(settings(), cluster.minimumFounders()),
             store.load(),
             cluster.firstConfiguration(this),
             cluster.timeouts(random.split()));

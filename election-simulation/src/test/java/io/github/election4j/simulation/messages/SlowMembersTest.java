@@ -12,11 +12,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.core.driver.timeouts.DelayTracker;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.core.testkit.Timeline;
 import java.time.Duration;
 import java.util.List;
@@ -39,11 +39,11 @@ class SlowMembersTest {
 
   private static final long CEILING_NANOS = Election.builder().stretchUpTo().toNanos();
   private static final MachineSettings SETTINGS =
-      MachineSettings.of(Election.builder().settings()).stretchingUpTo(CEILING_NANOS);
+      TestSettings.machine(Election.builder().settings()).stretchingUpTo(CEILING_NANOS);
 
   /** The preset that stretches over the widest range. */
   private static final MachineSettings LOCAL =
-      MachineSettings.of(ElectionSettings.DEFAULTS).stretchingUpTo(CEILING_NANOS);
+      TestSettings.machine(TestSettings.LOCAL).stretchingUpTo(CEILING_NANOS);
 
   /** What the lease at the ceiling tolerates, for a round trip and an fsync together. */
   private static final long MAX_DELAY_NANOS = 1_100 * MILLISECOND;
@@ -379,7 +379,7 @@ class SlowMembersTest {
       "A member with the default timing can lead members with the timing LOCAL, although their"
           + " fixed timeouts rule out a longer lease")
   void leadsMembersWithFixedTimes(long seed) {
-    MachineSettings fixed = MachineSettings.of(ElectionSettings.DEFAULTS);
+    MachineSettings fixed = TestSettings.machine(TestSettings.LOCAL);
     List<MachineSettings> mixed = List.of(fixed, fixed, SETTINGS);
     DefaultCluster cluster = new DefaultCluster(new SettingsPlan(mixed, mixed), seed);
     SimulatedNode first = cluster.start();

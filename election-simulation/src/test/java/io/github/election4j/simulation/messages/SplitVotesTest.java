@@ -6,12 +6,12 @@ package io.github.election4j.simulation.messages;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.Nanos;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.core.testkit.Timeline;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @Tag("thorough")
 class SplitVotesTest {
 
-  private static final MachineSettings SETTINGS = MachineSettings.of(ElectionSettings.DEFAULTS);
+  private static final MachineSettings SETTINGS = TestSettings.machine(TestSettings.LOCAL);
 
   /** By the number of nodes, with whose square the cost of a start grows. */
   private static final Map<Integer, Integer> STARTS = Map.of(3, 288, 5, 84, 9, 24, 25, 3);

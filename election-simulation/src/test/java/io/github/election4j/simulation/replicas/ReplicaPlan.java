@@ -10,12 +10,11 @@ import static io.github.election4j.core.testkit.Nanos.SECOND;
 import io.github.election4j.Activation;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
-import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.replicas.facts.OwnPod;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.testkit.NodeClock;
-import io.github.election4j.core.testkit.TestOptions;
+import io.github.election4j.core.testkit.TestPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -323,7 +322,7 @@ public record ReplicaPlan(
   }
 
   public MachineSettings machineSettings() {
-    return GroupDriver.machineSettings(settings, TestOptions.stretchingUpTo(stretchUpTo));
+    return TestPlan.of(settings).stretchUpTo(stretchUpTo).machineSettings();
   }
 
   boolean has(Quirk quirk) {

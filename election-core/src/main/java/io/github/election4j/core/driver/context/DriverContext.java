@@ -6,12 +6,12 @@ package io.github.election4j.core.driver.context;
 
 import static java.util.Objects.requireNonNull;
 
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Registration;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.Scheduler;
+import io.github.election4j.internal.engine.ElectionPlan;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -27,7 +27,7 @@ public record DriverContext(
     Clock clock,
     Scheduler scheduler,
     SerialExecutor executor,
-    ElectionSettings settings,
+    ElectionPlan plan,
     MemberLog log,
     GroupListener listener,
     Consumer<Input> inputs) {

@@ -14,6 +14,7 @@ import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.SystemPlatform;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.wire.Configuration;
 import java.time.Duration;
 import java.util.Optional;
@@ -102,7 +103,7 @@ class PublishedViewTest {
           + " shorter lease has replaced")
   void leaseLeftCoversRenewal(Role last) {
     MachineSettings settings =
-        new MachineSettings(
+        TestSettings.fixed(
                 new MachineSettings.Timing(10, 100, 200, 1_000, 0),
                 100,
                 0,

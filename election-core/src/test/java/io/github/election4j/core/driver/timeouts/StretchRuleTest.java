@@ -7,8 +7,8 @@ package io.github.election4j.core.driver.timeouts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.Election;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.testkit.TestSettings;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StretchRuleTest {
 
   private static final long MILLISECOND = Duration.ofMillis(1).toNanos();
-  private static final MachineSettings FIXED = MachineSettings.of(ElectionSettings.DEFAULTS);
+  private static final MachineSettings FIXED = TestSettings.machine(TestSettings.LOCAL);
   private static final MachineSettings SETTINGS = FIXED.stretchingUpTo(2_000 * MILLISECOND);
   private static final StretchRule RULE = new StretchRule(SETTINGS);
 
@@ -46,7 +46,8 @@ class StretchRuleTest {
   void stretchesTheDefaultInShortSteps(long delay, long promise) {
     StretchRule rule =
         new StretchRule(
-            MachineSettings.of(Election.builder().settings()).stretchingUpTo(2_000 * MILLISECOND));
+            TestSettings.machine(Election.builder().settings())
+                .stretchingUpTo(2_000 * MILLISECOND));
 
     assertEquals(promise * MILLISECOND, rule.promiseFor(delay * MILLISECOND));
   }

@@ -6,9 +6,7 @@ package io.github.election4j.core.replicas.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
-import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.replicas.discovery.ListRules;
 import io.github.election4j.core.replicas.facts.AddressBook;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
@@ -16,6 +14,7 @@ import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.ReportDetails;
 import io.github.election4j.core.replicas.facts.Times;
 import io.github.election4j.core.replicas.members.MemberFacts;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +54,7 @@ class OutageRisksTest {
             1,
             Optional.of("zone").filter(zone -> named),
             Optional.empty(),
-            MachineSettings.of(ElectionSettings.DEFAULTS));
+            TestSettings.machine(TestSettings.LOCAL));
     AddressBook book = new AddressBook(settings);
     for (int index = 0; index < 3; index++) {
       ReportDetails details =

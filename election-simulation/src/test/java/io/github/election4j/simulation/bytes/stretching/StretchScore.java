@@ -8,7 +8,7 @@ import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.driver.context.TimesInForce;
-import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.simulation.bytes.Dice;
 import io.github.election4j.simulation.bytes.Plan;
 import io.github.election4j.simulation.bytes.stretching.TraceReplay.Failure;
@@ -71,9 +71,10 @@ record StretchScore(int lost, int lostLate, long crashMillis, long freezeMillis)
    * With the heartbeats and timeouts that stretching {@code LOCAL} gives to a lease of that length.
    */
   private static Plan fixed(DelayTrace trace, long leaseMillis) {
-    ElectionSettings defaults = ElectionSettings.DEFAULTS;
+    ElectionSettings defaults = TestSettings.LOCAL;
     TimesInForce times =
-        TimesInForce.of(leaseMillis * MILLISECOND, defaults.timing(), MachineSettings.of(defaults));
+        TimesInForce.of(
+            leaseMillis * MILLISECOND, defaults.timing(), TestSettings.machine(defaults));
     return Plan.calm(trace.elections(), times.timing(), Duration.ofMillis(leaseMillis), 1);
   }
 
