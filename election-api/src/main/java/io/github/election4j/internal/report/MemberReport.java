@@ -28,7 +28,7 @@ public final class MemberReport {
    * The caution of a member that was started with priority 0, and that the configuration lets lead.
    * Scripts depend on this name.
    */
-  public static final String WITNESS_MAY_LEAD = "witness-may-lead";
+  public static final String PROMOTED_WITNESS = "witness-may-lead";
 
   private static final String HEARTBEAT = "heartbeat-interval-micros";
   private static final String MIN_TIMEOUT = "election-timeout-min-micros";

@@ -367,11 +367,9 @@ final class HealthCheck {
             .noneMatch(peer -> peer.member().voter() && peer.member().priority() > 0);
   }
 
-  /** Whether voters are missing for a first election that needs more than a quorum. */
   private boolean awaitsFounders(NodeView view, List<PeerStatus> others) {
     Configuration list = view.cluster().configuration();
-    return missingVoters(view, others) > 0
-        && settings.votersNeeded(list) > Math.max(list.quorum(), settings.minimumQuorum());
+    return view.leader().isEmpty() && settings.lacksFounders(list, answering(list, others));
   }
 
   /** A voter that has frozen shows no trouble until a call to it has timed out. */

@@ -84,10 +84,9 @@ abstract class PlayedReplicas {
             source,
             "the list",
             STALENESS,
-            minimumFounders,
             Optional.empty(),
             Optional.empty(),
-            SETTINGS));
+            TestSettings.withMinimumFounders(SETTINGS, minimumFounders)));
   }
 
   long wallMillis() {

@@ -19,6 +19,7 @@ import io.github.election4j.core.replicas.facts.OwnPod;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.ReportDetails;
+import io.github.election4j.core.testkit.TestSettings;
 import io.github.election4j.wire.Configuration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,10 +51,9 @@ class PodsTest extends PlayedReplicas {
                 ReplicaSettings.Source.PODS,
                 "the list",
                 0,
-                1,
                 Optional.empty(),
                 Optional.of(new OwnPod("a1", "pod-a1")),
-                SETTINGS));
+                TestSettings.withMinimumFounders(SETTINGS, 1)));
   }
 
   @Override

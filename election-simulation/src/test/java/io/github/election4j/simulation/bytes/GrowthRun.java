@@ -121,7 +121,6 @@ public final class GrowthRun {
             ReplicaSettings.Source.SUPPLIER,
             "the list",
             0,
-            1,
             Optional.empty(),
             Optional.empty(),
             machine);

@@ -322,7 +322,10 @@ public record ReplicaPlan(
   }
 
   public MachineSettings machineSettings() {
-    return TestPlan.of(settings).stretchUpTo(stretchUpTo).machineSettings();
+    return TestPlan.of(settings)
+        .stretchUpTo(stretchUpTo)
+        .minimumFounders(minimumFounders())
+        .machineSettings();
   }
 
   boolean has(Quirk quirk) {
@@ -351,7 +354,6 @@ public record ReplicaPlan(
         },
         "the list",
         ownStalenessNanos,
-        minimumFounders(),
         hasZone ? Optional.of("node " + nodeOf(host)) : Optional.empty(),
         pod,
         machineSettings());

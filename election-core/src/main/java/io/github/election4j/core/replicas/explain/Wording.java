@@ -106,7 +106,7 @@ public final class Wording {
       case BootstrapDecision.TooFewAddresses few ->
           waiting(
                   "until the replica list has %d addresses, as minimum-founders requires; it has %d"
-                      .formatted(settings.minimumFounders(), few.size()))
+                      .formatted(settings.machine().minimumFounders(), few.size()))
               .withMoreDetails(
                   "Start more replicas, or correct the list if it omits some. If only %d should run, set minimum-founders to %<d, and remove it when you add replicas."
                       .formatted(few.size()));
@@ -316,11 +316,11 @@ public final class Wording {
         Math.max(risk.running(), risk.listSize()) < FEWEST_WITH_SPARE
             ? "Run at least three replicas."
             : "Start the missing replicas.";
-    if (risk.running() == 1 && risk.listSize() < settings.minimumFounders()) {
+    if (risk.running() == 1 && risk.listSize() < settings.machine().minimumFounders()) {
       return new Explanation(
           summary,
           "A restart of this replica will leave no leader, because a new cluster needs %d replicas. Run at least three replicas, or set minimum-founders to 1 for as long as one replica is intended."
-              .formatted(settings.minimumFounders()));
+              .formatted(settings.machine().minimumFounders()));
     }
     return new Explanation(
         summary, "Another crash can leave the cluster without a leader. " + remedy);

@@ -18,7 +18,6 @@ import java.util.Optional;
  * @param guessedAddress whether the address of {@code self} was chosen among several of this
  *     machine
  * @param listName what messages call the list
- * @param minimumFounders the fewest replicas that bootstrap a cluster
  * @param zone the failure domain that the user has named
  * @param pod the pod of this process, if the list is one of {@link Source#PODS}
  */
@@ -28,7 +27,6 @@ public record ReplicaSettings(
     Source source,
     String listName,
     long stalenessNanos,
-    int minimumFounders,
     Optional<String> zone,
     Optional<OwnPod> pod,
     MachineSettings machine) {

@@ -51,10 +51,9 @@ class OutageRisksTest {
             ReplicaSettings.Source.SUPPLIER,
             "the list",
             0,
-            1,
             Optional.of("zone").filter(zone -> named),
             Optional.empty(),
-            TestSettings.machine(TestSettings.LOCAL));
+            TestSettings.withMinimumFounders(TestSettings.machine(TestSettings.LOCAL), 1));
     AddressBook book = new AddressBook(settings);
     for (int index = 0; index < 3; index++) {
       ReportDetails details =
