@@ -15,9 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a file that contains one group name per line, a single list of names, or lines of names
- * that differ only in their numbers. An ambiguous line is rejected, because a misread name would
- * create an unintended group, whose state would remain in the state directory.
+ * Reads a file that contains one group name per line, or a single list of names. An ambiguous line
+ * is rejected, because a misread name would create an unintended group, whose state would remain in
+ * the state directory.
  */
 final class GroupsFile {
 
@@ -128,7 +128,7 @@ final class GroupsFile {
       throw refusal(text, "only a group name; a comment must begin with #");
     }
     checkName(cells.getFirst());
-    if (cells.size() > 1 && !inList && !differInNumbersOnly(cells)) {
+    if (cells.size() > 1 && !inList) {
       throw new IllegalArgumentException(
           "%s has a second column, %s; expected %s, without a header or other columns; if all columns are group names, put each name on its own line"
               .formatted(quote(text), quote(cells.get(1)), EXPECTED));
@@ -148,13 +148,6 @@ final class GroupsFile {
     if (cell.endsWith(":")) {
       throw refusal(cell, "a name that does not end with a colon, or a # before a title");
     }
-  }
-
-  /** Cells such as shard-1 and shard-2 are group names, never the columns of a table. */
-  private static boolean differInNumbersOnly(List<String> cells) {
-    List<String> forms = cells.stream().map(cell -> cell.replaceAll("[0-9]+", "0")).toList();
-    return forms.getFirst().chars().anyMatch(Character::isLetter)
-        && forms.stream().allMatch(forms.getFirst()::equals);
   }
 
   private static IllegalArgumentException refusal(String found, String expected) {

@@ -38,7 +38,6 @@ class GroupsFileTest {
         "  g1  # one\f\u2028two\r\r\n\t'g2'\t#two\ng3\ng1\n",
         "\"# title\",,\ng1,,\n,,\n\"g2\";\ng3\t\n",
         "g1, g2, g3\n",
-        "g1;g2\ng3\tg1\n",
         "\uFEFFg1;g2\tg3\r\n"
       })
   @DisplayName("Comments, quotes and empty spreadsheet cells in a --groups file are ignored")
@@ -54,6 +53,7 @@ class GroupsFileTest {
         "g2;billing",
         "g2\tbilling",
         "2,10",
+        "g2,g3",
         "g2 billing",
         ",billing",
         "g#2",
