@@ -65,6 +65,10 @@ class TidyTest {
 
   private static final Path SYSTEM_TESTS = Project.ROOT.resolve("system-tests");
 
+  /** The examples and the command are programs, which may sleep between their polls. */
+  private static final List<Path> PROGRAMS =
+      Stream.of("module-info-docs/examples", "election-cli").map(Project.ROOT::resolve).toList();
+
   /** The modules whose messages reach a user who has set properties, options or Java methods. */
   private static final List<Path> RUNS_MEMBERS =
       Stream.of("election-core", "election-kubernetes", "transport-socket")
@@ -210,11 +214,9 @@ class TidyTest {
     @Override
     public Void visitMemberSelect(MemberSelectTree selected, Void nothing) {
       String used = selected.toString();
-      // A program to copy pauses between its polls as an application does.
-      boolean example = main && path.startsWith(Project.ROOT.resolve("module-info-docs/examples"));
+      boolean maySleep = application || (main && PROGRAMS.stream().anyMatch(path::startsWith));
       refuse(
-          (used.equals("Thread.sleep") && !example && !application)
-              || (main && NOT_IN_MAIN.contains(used)),
+          (used.equals("Thread.sleep") && !maySleep) || (main && NOT_IN_MAIN.contains(used)),
           selected,
           "uses " + used);
       refuse(

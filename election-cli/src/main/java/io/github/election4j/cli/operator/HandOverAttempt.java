@@ -14,8 +14,6 @@ import io.github.election4j.wire.ControlRequest.ResignRequest;
 import io.github.election4j.wire.ControlRequest.TransferRequest;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Executes one {@code resign} or {@code transfer} command: finds the leader, sends the admin
@@ -150,7 +148,7 @@ final class HandOverAttempt {
     if (isOutOfTime()) {
       return false;
     }
-    new CountDownLatch(1).await(POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
+    Thread.sleep(POLL_INTERVAL);
     return true;
   }
 

@@ -24,8 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 public final class StatusSubcommand extends Subcommand {
@@ -150,7 +148,7 @@ public final class StatusSubcommand extends Subcommand {
                   terminal.print(Timestamps.text(now) + "  " + ReplicaIds.asAddresses(change)));
         }
         known = seen;
-        new CountDownLatch(1).await(every.toNanos(), TimeUnit.NANOSECONDS);
+        Thread.sleep(every);
       }
     }
 
