@@ -10,7 +10,7 @@ import java.time.Duration;
 final class KillTime {
 
   /** How long a program may outlive its member's lease, whatever its grace period. */
-  static final long AFTER_LEASE_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long AFTER_LEASE_NANOS = Duration.ofSeconds(5).toNanos();
 
   /**
    * The time that a program still gets if its SIGTERM is late, as after a pause of the whole
@@ -32,6 +32,11 @@ final class KillTime {
   static long atNanos(long terminatedNanos, Duration grace, long leaseUntilNanos) {
     long allowed = leaseUntilNanos - terminatedNanos + AFTER_LEASE_NANOS;
     return terminatedNanos + Math.min(grace.toNanos(), Math.max(allowed, AFTER_LATE_SIGNAL_NANOS));
+  }
+
+  /** Returns the time of SIGKILL for a program whose SIGTERM came after SIGKILL was due. */
+  static long afterLateSignalNanos(long terminatedNanos, Duration grace) {
+    return terminatedNanos + Math.min(grace.toNanos(), AFTER_LATE_SIGNAL_NANOS);
   }
 
   /** Returns the time from the end of a lease until that leader's program has exited. */

@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -70,21 +69,37 @@ final class ListenerWatchdog {
 
   private void startTimerIfEnded(Thread thread, long term) {
     if (term <= endedTerm) {
-      BiFunction<Thread, Long, Long> check =
-          (key, latest) -> latest == term && tryInterrupt(thread, term) ? null : latest;
-      threads.interruptAfter(GRACE_NANOS, () -> gains.computeIfPresent(thread, check));
+      threads.interruptAfter(GRACE_NANOS, () -> onGraceEnded(thread, term));
     }
   }
 
-  private boolean tryInterrupt(Thread thread, long term) {
-    if (Stream.of(thread.getStackTrace()).anyMatch(at -> at.getClassName().equals(electionClass))) {
-      startTimerIfEnded(thread, term);
-      return false;
-    }
+  /** Interrupts {@code thread} if it is still handling the gain of {@code term}. */
+  private void onGraceEnded(Thread thread, long term) {
+    gains.computeIfPresent(
+        thread,
+        (key, handledTerm) -> {
+          if (handledTerm != term) {
+            return handledTerm;
+          }
+          if (isInElection(thread)) {
+            startTimerIfEnded(thread, term);
+            return handledTerm;
+          }
+          interrupt(thread);
+          // Removing the entry makes deliver() clear the interrupt.
+          return null;
+        });
+  }
+
+  private boolean isInElection(Thread thread) {
+    return Stream.of(thread.getStackTrace())
+        .anyMatch(at -> at.getClassName().equals(electionClass));
+  }
+
+  private void interrupt(Thread thread) {
     thread.interrupt();
     log.warning(
         "Interrupted a listener that was still handling LeadershipGained after that leadership had"
             + " ended. Do the leader's work in a task of whileLeader.");
-    return true;
   }
 }

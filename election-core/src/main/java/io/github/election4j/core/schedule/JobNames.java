@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** Holds one member's scheduled jobs by name, and validates each new job. Thread-safe. */
 public final class JobNames {
@@ -42,7 +41,7 @@ public final class JobNames {
    * Validates a new job and reserves its name. This method evaluates the job's schedule, which may
    * run application code.
    */
-  public JobState add(String name, Schedule schedule, Now added, Predicate<StartedRun> starter) {
+  public JobState add(String name, Schedule schedule, Now added, JobState.Starter starter) {
     Instant now = added.wall();
     if (name.isBlank()
         || name.equals(JobRecord.DOUBT)

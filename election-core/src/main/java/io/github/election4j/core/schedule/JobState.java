@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 
 /** The local state of one job registration. This state determines when the job is due. */
 public final class JobState {
@@ -27,6 +26,17 @@ public final class JobState {
    */
   private static final int STUCK_FACTOR = 5;
 
+  /** Starts the runs of one job. */
+  @FunctionalInterface
+  public interface Starter {
+
+    /**
+     * Starts {@code run}, or returns false if it cannot start. {@link Timetable#onRunEnded} must be
+     * called when a started run ends.
+     */
+    boolean tryStart(StartedRun run);
+  }
+
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
   private static final Duration MAX_RETRY = Duration.ofSeconds(30);
 
@@ -38,11 +48,7 @@ public final class JobState {
   /** Ticks before this time are not run, even with {@code atLeastOnceWithin}. */
   final Instant earliestTick;
 
-  /**
-   * Starts a run, or returns false if the run cannot start. {@link Timetable#onRunEnded} must be
-   * called when a started run ends.
-   */
-  final Predicate<StartedRun> starter;
+  final Starter starter;
 
   /**
    * Whether a tick is waiting for a call of {@code runJobIfLeader}, or for a former leader's run,
@@ -68,12 +74,7 @@ public final class JobState {
 
   private boolean scheduleFailed;
 
-  JobState(
-      String name,
-      Schedule schedule,
-      long addedNanos,
-      Instant earliestTick,
-      Predicate<StartedRun> starter) {
+  JobState(String name, Schedule schedule, long addedNanos, Instant earliestTick, Starter starter) {
     this.earliestTick = earliestTick;
     this.starter = starter;
     this.name = name;

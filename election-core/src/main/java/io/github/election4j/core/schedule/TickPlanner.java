@@ -208,10 +208,9 @@ final class TickPlanner {
    * schedule, has done that tick's work. Otherwise returns {@code covered}. Members in different
    * time zones would otherwise run a nightly job again after a failover.
    *
-   * <p>The tick is kept if the job has become more frequent: the following tick is no later than
-   * the recorded next tick, or another tick lies between the recorded run and this tick. It is also
-   * kept after an unfinished run of a job with {@code atLeastOnceWithin}, however old that run is,
-   * because {@link #repeatIfDue} does not repeat a tick of another schedule.
+   * <p>The tick is kept if the job has become more frequent. It is also kept after an unfinished
+   * run of a job with {@code atLeastOnceWithin}, however old that run is, because {@link
+   * #repeatIfDue} does not repeat a tick of another schedule.
    */
   private Instant skipIfAlreadyRun(JobState job, JobRecord record, Instant covered, Now now) {
     Plan plan = record.plan();
@@ -222,10 +221,8 @@ final class TickPlanner {
     Instant run = record.start().get().scheduledTime();
     Instant next = plan.next().get();
     Instant tick = job.ticks.after(covered).orElse(Instant.MAX);
-    if (tick.isAfter(now.wall())
-        || Duration.between(run, tick).abs().compareTo(Duration.between(tick, next)) >= 0
-        || job.ticks.after(tick).filter(next::isBefore).isEmpty()
-        || job.ticks.after(run).filter(tick::isAfter).isPresent()) {
+    boolean isPast = !tick.isAfter(now.wall());
+    if (!isPast || !isCloserToRun(tick, run, next) || isMoreFrequent(job, tick, run, next)) {
       return covered;
     }
     report(
@@ -235,6 +232,21 @@ final class TickPlanner {
         "skips its tick of %s (%s), because it has already run for %s (%s). Check that all members have the same schedule and time zone."
             .formatted(tick, job.description, run, record.schedule()));
     return tick;
+  }
+
+  /** Whether {@code tick} is closer to the recorded {@code run} than to its {@code next} tick. */
+  private static boolean isCloserToRun(Instant tick, Instant run, Instant next) {
+    return Duration.between(run, tick).abs().compareTo(Duration.between(tick, next)) < 0;
+  }
+
+  /**
+   * Whether the job's own schedule may be more frequent than the recorded one: the tick after
+   * {@code tick} is no later than the recorded {@code next} tick, or another tick lies between the
+   * recorded {@code run} and {@code tick}.
+   */
+  private static boolean isMoreFrequent(JobState job, Instant tick, Instant run, Instant next) {
+    return job.ticks.after(tick).filter(next::isBefore).isEmpty()
+        || job.ticks.after(run).filter(tick::isAfter).isPresent();
   }
 
   /**

@@ -491,7 +491,7 @@ public final class Timetable {
     }
 
     private boolean tryStart(StartedRun run, Now now) {
-      boolean started = run.job.starter.test(run);
+      boolean started = run.job.starter.tryStart(run);
       if (started) {
         infrequent.onStarted(run);
         track(run);

@@ -39,10 +39,10 @@
  *       WorkHost.exchange}. At a follower, {@code RecordKeeper.answer} passes the record to {@code
  *       Replication}, which stores and confirms it. The reply makes the leader's worker poll again.
  *   <li>Once {@code RecordLeader.isCommitted} reports that a majority has the claim, {@code
- *       startClaimed} calls {@code JobState.starter}. That predicate is {@code
- *       TimetableTrigger.Job.tryStart}, so testing it starts the run: {@code Registered.launch}
- *       registers a {@code Run} in the {@code RunRegistry}, and starts the job's thread. If the run
- *       cannot be registered, the claim is retracted, so that the tick can still run later.
+ *       startClaimed} calls {@code JobState.starter}, which is {@code
+ *       TimetableTrigger.Job.tryStart}. There {@code Registered.launch} registers a {@code Run} in
+ *       the {@code RunRegistry}, and starts the job's thread. If the run cannot be registered, the
+ *       claim is retracted, so that the tick can still run later.
  *   <li>The job runs. When it has returned, {@code RunByTimetable} determines the outcome, reports
  *       it to {@code Outcomes}, and queues {@code Timetable.onRunEnded}.
  *   <li>{@code Timetable.onRunEnded} releases the name, lets {@code RunRecorder.onEnded} write the
