@@ -158,18 +158,26 @@ class ElectionLifecycleTest {
     }
   }
 
-  record Ready(Election election) implements ApplicationListener<ApplicationReadyEvent> {
+  record Ready(Election election, CompletableFuture<String> role)
+      implements ApplicationListener<ApplicationReadyEvent> {
 
     @Override
     public void onApplicationEvent(ApplicationReadyEvent event) {
-      assertTrue(election.isLeader(), "a listener that blocks would keep the member from leading");
+      role.complete(election.isLeader() ? "leader" : "not leader");
     }
   }
 
   @Test
   @DisplayName("The member becomes eligible before any ApplicationReadyEvent listener is called")
   void readyListener() {
-    new JobApplication(Ready.class).run().close();
+    CompletableFuture<String> role = new CompletableFuture<>();
+    new JobApplication(Ready.class)
+        .with(context -> context.registerBean(CompletableFuture.class, () -> role))
+        .run()
+        .close();
+
+    assertEquals(
+        "leader", role.getNow("not called"), "a blocking listener would keep it from leading");
   }
 
   record Migration(Election election, CompletableFuture<String> warning)
