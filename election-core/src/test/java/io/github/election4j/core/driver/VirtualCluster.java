@@ -125,7 +125,7 @@ public final class VirtualCluster {
   }
 
   /** Founders that have not started yet. */
-  static VirtualCluster of(List<Member> founders, TestPlan plan) {
+  public static VirtualCluster of(List<Member> founders, TestPlan plan) {
     VirtualCluster cluster =
         new VirtualCluster(
             new Setup(
@@ -163,7 +163,7 @@ public final class VirtualCluster {
     founders.forEach(member -> members.put(member.id(), new VirtualMember(this, member, first)));
   }
 
-  void startAll() {
+  public void startAll() {
     members().forEach(member -> member.start(true));
   }
 
@@ -223,7 +223,7 @@ public final class VirtualCluster {
   }
 
   /** The leaderships of all members so far. */
-  int leaderships() {
+  public int leaderships() {
     return members().stream().mapToInt(member -> member.leaderships).sum();
   }
 

@@ -41,12 +41,12 @@ import java.util.random.RandomGenerator;
 /** One member of a {@link VirtualCluster}: a disk, and the real driver of its latest process. */
 public final class VirtualMember {
 
-  GroupDriver driver;
-  Monitor monitor;
-  PublishedView view;
+  public GroupDriver driver;
+  public Monitor monitor;
+  public PublishedView view;
   SimulatedPlatform platform;
   Environment environment;
-  int leaderships;
+  public int leaderships;
 
   /** The warnings of the monitors of all its processes. */
   final List<String> warnings = new ArrayList<>();
@@ -265,11 +265,11 @@ public final class VirtualMember {
 
   // ---- tasks
 
-  Registration register(Job job, Optional<OnFailure> policy) {
+  public Registration register(Job job, Optional<OnFailure> policy) {
     return tasks.register(driver, job, policy);
   }
 
-  Registration registerOnce(VirtualTasks.Job job) {
+  public Registration registerOnce(VirtualTasks.Job job) {
     return tasks.registerOnce(driver, job);
   }
 

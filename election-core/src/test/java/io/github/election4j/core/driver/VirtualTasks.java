@@ -16,20 +16,20 @@ import java.util.List;
 import java.util.Optional;
 
 /** The tasks of a {@link VirtualMember}. They have no threads, and follow a script. */
-final class VirtualTasks {
+public final class VirtualTasks {
 
   /** A task that fails or hangs as the test configures it. */
-  static final class Job {
+  public static final class Job {
 
     /** When each run began, in milliseconds. */
-    final List<Long> starts = new ArrayList<>();
+    public final List<Long> starts = new ArrayList<>();
 
     /** The time after which a run throws, or empty if the run works until it is interrupted. */
-    Optional<Duration> failsAfter = Optional.empty();
+    public Optional<Duration> failsAfter = Optional.empty();
 
-    Duration endsAfterInterrupt = Duration.ZERO;
-    boolean throwsWhenInterrupted;
-    boolean running;
+    public Duration endsAfterInterrupt = Duration.ZERO;
+    public boolean throwsWhenInterrupted;
+    public boolean running;
   }
 
   private final Timeline timeline;

@@ -11,8 +11,11 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.NotLeaderException;
 import io.github.election4j.PeerStatus;
+import io.github.election4j.core.driver.GroupDriver;
+import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.core.testkit.TestSettings;
+import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import io.github.election4j.wire.Configuration;
@@ -31,21 +34,21 @@ import java.util.stream.Collectors;
  * Settings and clusters for tests with real members. A test must survive a stall of the whole
  * process for 2 s at any moment, so it uses {@link #CALM} or {@link #QUICK} and not the defaults.
  */
-final class Clusters {
+public final class Clusters {
 
   /**
    * For tests that rely on the leader staying the same: no stall reaches the lease or a timeout.
    * The first election and a hand-over still take only milliseconds, because founders that have all
    * answered campaign at once. A failover takes more than 6 s, and a sole voter's start takes 13 s.
    */
-  static final ElectionSettings CALM = settings(50, 6_000, 6_400, 6_000);
+  public static final ElectionSettings CALM = settings(50, 6_000, 6_400, 6_000);
 
   /**
    * For tests that allow the leader to change at any moment, and for a sole voter. The lease of a
    * sole voter never expires, but its first election waits for two election timeouts. Start all
    * founders of a larger cluster: stalls can prolong the wait for a missing founder without limit.
    */
-  static final ElectionSettings QUICK = settings(30, 150, 200, 150);
+  public static final ElectionSettings QUICK = settings(30, 150, 200, 150);
 
   private Clusters() {}
 
@@ -74,7 +77,7 @@ final class Clusters {
         .settings();
   }
 
-  static ElectionBuilder builder(String id, ElectionSettings settings) {
+  public static ElectionBuilder builder(String id, ElectionSettings settings) {
     return configure(Election.builder(id), settings);
   }
 
@@ -96,19 +99,19 @@ final class Clusters {
         .allowAdmin(settings.handOver().allowAdmin());
   }
 
-  static InMemoryCluster quick(int size) {
+  public static InMemoryCluster quick(int size) {
     return InMemoryCluster.builder()
         .members(size)
         .each((id, builder) -> configure(builder, QUICK))
         .start();
   }
 
-  static InMemoryCluster calm(int size) {
+  public static InMemoryCluster calm(int size) {
     return calm(size, new ConcurrentHashMap<>());
   }
 
   /** Members that tell these recorders what happens. */
-  static InMemoryCluster calm(int size, Map<String, Recorder> recorders) {
+  public static InMemoryCluster calm(int size, Map<String, Recorder> recorders) {
     return InMemoryCluster.builder()
         .members(size)
         .each(
@@ -122,7 +125,7 @@ final class Clusters {
    * Waits for an active leader that all members follow and have answered, and until all members
    * {@linkplain #haveSettled have its configuration}.
    */
-  static Leader agreed(InMemoryCluster cluster) {
+  public static Leader agreed(InMemoryCluster cluster) {
     AtomicReference<Optional<Leader>> found = new AtomicReference<>(Optional.empty());
     Await.until(
         "all follow one that is active",
@@ -167,7 +170,7 @@ final class Clusters {
   }
 
   /** Hands over to a member as soon as it holds the leader's configuration, and can take over. */
-  static Leader transfer(Election leader, String successor) throws Exception {
+  public static Leader transfer(Election leader, String successor) throws Exception {
     while (true) {
       try {
         return leader.transferTo(successor, Await.TIMEOUT);
@@ -179,8 +182,17 @@ final class Clusters {
     }
   }
 
+  /** Returns an engine whose members share threads on {@code platform}, as in one process. */
+  public static ElectionEngine processOn(Platform platform) {
+    return new CoreElectionEngine(new HostRegistry(platform));
+  }
+
+  public static GroupDriver driverOf(Election member) {
+    return ((DefaultElection) member).parts().driver();
+  }
+
   /** The id of a member that does not lead. */
-  static String other(InMemoryCluster cluster, Leader leader) {
+  public static String other(InMemoryCluster cluster, Leader leader) {
     return cluster.members().stream()
         .map(member -> member.status().memberId())
         .filter(id -> !id.equals(leader.id()))

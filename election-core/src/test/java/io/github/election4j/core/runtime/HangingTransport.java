@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A transport whose calls never return by themselves, whatever their timeout says. */
-final class HangingTransport implements TransportProvider {
+public final class HangingTransport implements TransportProvider {
 
   private final AtomicInteger calls = new AtomicInteger();
   private final AtomicInteger open = new AtomicInteger();

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 /** A store that fails or hangs when it is told to. */
-final class TestStore implements VoteStore, VoteStoreProvider {
+public final class TestStore implements VoteStore, VoteStoreProvider {
 
   private final CountDownLatch released = new CountDownLatch(1);
   private volatile Optional<VoteRecord> saved = Optional.empty();

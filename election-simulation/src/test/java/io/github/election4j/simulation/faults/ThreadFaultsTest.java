@@ -6,7 +6,7 @@ package io.github.election4j.simulation.faults;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.core.driver.HandOverRace;
+import io.github.election4j.core.work.HandOverRace;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

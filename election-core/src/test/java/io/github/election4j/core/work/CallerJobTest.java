@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.runtime;
+package io.github.election4j.core.work;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,9 +17,11 @@ import io.github.election4j.JobCutShortException;
 import io.github.election4j.Leader;
 import io.github.election4j.TaskStatus;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.runtime.Clusters;
+import io.github.election4j.core.runtime.HandDrivenGroup;
+import io.github.election4j.core.runtime.TestStore;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
-import io.github.election4j.transport.inmemory.InMemoryTransportProvider;
 import io.github.election4j.wire.PeerRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -52,10 +54,6 @@ class CallerJobTest {
 
   private static Election leader(InMemoryCluster cluster) {
     return cluster.member(Clusters.agreed(cluster).id());
-  }
-
-  private static Election election(HandDrivenGroup group) {
-    return new DefaultElection(group.parts(), new InMemoryTransportProvider());
   }
 
   /** Starts a job that ignores its interrupt until it gets a permit. */
@@ -163,9 +161,9 @@ class CallerJobTest {
       group.repeatTo("b", () -> {});
       List<Semaphore> ends = List.of(new Semaphore(0), new Semaphore(0));
       List<FutureTask<Boolean>> calls =
-          ends.stream().map(end -> stubborn(election(group), end)).toList();
+          ends.stream().map(end -> stubborn(group.election(), end)).toList();
       group.submit(new Input.ResignRequested(Optional.empty()));
-      assertFalse(election(group).runJobIfLeader("report", leadership -> {}));
+      assertFalse(group.election().runJobIfLeader("report", leadership -> {}));
       for (int i = 0; i < calls.size(); i++) {
         group.elapse(Duration.ZERO);
         assertEquals(0, group.unanswered("b", PeerRequest.TimeoutNow.class));
@@ -185,18 +183,18 @@ class CallerJobTest {
     try (HandDrivenGroup group = new HandDrivenGroup(new TestStore())) {
       group.lead();
       Semaphore end = new Semaphore(0);
-      FutureTask<Boolean> call = stubborn(election(group), end);
+      FutureTask<Boolean> call = stubborn(group.election(), end);
       group.submit(new Input.ResetRequested());
       group.elapse(Duration.ofSeconds(2));
       group.awaitEvent(ElectionEvent.TaskOverrun.class);
-      assertFalse(election(group).isEligible());
+      assertFalse(group.election().isEligible());
       group.submit(new Input.CloseRequested());
-      assertFalse(group.parts().driver().inactive().isDone());
+      assertFalse(group.driver().inactive().isDone());
       end.release();
       assertInstanceOf(
           JobCutShortException.class,
           assertThrows(ExecutionException.class, () -> resultOf(call)).getCause());
-      assertTrue(group.parts().driver().inactive().isDone());
+      assertTrue(group.driver().inactive().isDone());
     }
   }
 

@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.driver;
+package io.github.election4j.core.work;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,6 +16,8 @@ import io.github.election4j.Member;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.TaskStatus;
+import io.github.election4j.core.driver.VirtualCluster;
+import io.github.election4j.core.driver.VirtualMember;
 import io.github.election4j.core.driver.VirtualTasks.Job;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.testkit.TestPlan;

@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.driver;
+package io.github.election4j.core.work;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,6 +16,7 @@ import io.github.election4j.Registration;
 import io.github.election4j.Role;
 import io.github.election4j.core.app.ElectionThreads;
 import io.github.election4j.core.app.TestThreads;
+import io.github.election4j.core.driver.TestWork;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.platform.ManualPlatform;

@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.driver;
+package io.github.election4j.core.work;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

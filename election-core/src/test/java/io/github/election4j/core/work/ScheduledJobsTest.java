@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.runtime;
+package io.github.election4j.core.work;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,6 +17,7 @@ import io.github.election4j.LeadershipTask;
 import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledRun;
+import io.github.election4j.core.runtime.Clusters;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import io.github.election4j.transport.inmemory.ManualElection;
@@ -78,10 +79,9 @@ class ScheduledJobsTest {
             + " close timeout")
     void defaultGrace() throws Exception {
       Election leader = leader(member -> {});
-      DefaultElection member = (DefaultElection) leader;
-      assertEquals(Duration.ofSeconds(2), member.parts().driver().closeTimeout());
+      assertEquals(Duration.ofSeconds(2), Clusters.driverOf(leader).closeTimeout());
       ScheduledRun run = startReport(leader);
-      assertEquals(Duration.ofMillis(22_500), member.parts().driver().closeTimeout());
+      assertEquals(Duration.ofMillis(22_500), Clusters.driverOf(leader).closeTimeout());
       CountDownLatch started = new CountDownLatch(1);
       leader.whileLeader(
           leadership -> {
@@ -200,9 +200,9 @@ class ScheduledJobsTest {
           List.<Consumer<ElectionBuilder>>of(
               member -> member.taskGrace(Duration.ofSeconds(2)),
               member -> member.closeTimeout(Duration.ofSeconds(3)))) {
-        DefaultElection leader = (DefaultElection) leader(settings);
+        Election leader = leader(settings);
         leader.schedule("job", ONCE, run -> {});
-        assertEquals(Duration.ofSeconds(3), leader.parts().driver().closeTimeout());
+        assertEquals(Duration.ofSeconds(3), Clusters.driverOf(leader).closeTimeout());
       }
     }
 

@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.driver;
+package io.github.election4j.core.work;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,10 +10,10 @@ import io.github.election4j.JobCutShortException;
 import io.github.election4j.Role;
 import io.github.election4j.Schedule;
 import io.github.election4j.core.app.TestThreads;
+import io.github.election4j.core.driver.TestWork;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.SystemPlatform;
-import io.github.election4j.core.work.CallTrigger;
 import io.github.election4j.testkit.Await;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.runtime;
+package io.github.election4j.core.work;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -14,6 +14,9 @@ import io.github.election4j.ElectionException;
 import io.github.election4j.Schedule;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.SystemPlatform;
+import io.github.election4j.core.runtime.Clusters;
+import io.github.election4j.core.runtime.HangingTransport;
+import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.testkit.Await;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -52,10 +55,10 @@ class ResigningJobTest {
                       ? (Object) ((long) result + skippedNanos.get())
                       : result;
                 });
-    return soleLeader(new HostRegistry(skipping), "default");
+    return soleLeader(Clusters.processOn(skipping), "default");
   }
 
-  private Election soleLeader(HostRegistry process, String group) {
+  private Election soleLeader(ElectionEngine process, String group) {
     Election election =
         Clusters.builder("a", Clusters.QUICK)
             .member("a", "a")
@@ -63,7 +66,7 @@ class ResigningJobTest {
             .transport(new HangingTransport())
             .volatileVotes()
             .rehearse(false)
-            .engine(new CoreElectionEngine(process))
+            .engine(process)
             .start();
     closeables.add(election);
     Await.until("it leads", election::isLeader);
@@ -98,7 +101,7 @@ class ResigningJobTest {
   @Test
   @DisplayName("A job's resignation in one group does not refuse the jobs of another group")
   void groupsAreIndependent() throws Exception {
-    HostRegistry process = new HostRegistry(SystemPlatform.INSTANCE);
+    ElectionEngine process = Clusters.processOn(SystemPlatform.INSTANCE);
     Election first = soleLeader(process, "first");
     Election second = soleLeader(process, "second");
     long term = first.status().term();

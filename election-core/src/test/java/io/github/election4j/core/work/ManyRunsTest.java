@@ -2,13 +2,14 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.driver;
+package io.github.election4j.core.work;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Schedule;
 import io.github.election4j.core.app.TestThreads;
+import io.github.election4j.core.driver.TestWork;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.platform.SystemPlatform;
 import io.github.election4j.testkit.Await;

@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.driver;
+package io.github.election4j.core.work;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,10 +13,9 @@ import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.core.app.TestThreads;
+import io.github.election4j.core.driver.TestWork;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.SystemPlatform;
-import io.github.election4j.core.work.LeaderWork;
-import io.github.election4j.core.work.WorkHost;
 import io.github.election4j.internal.engine.ElectionPlan.UserThreads;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.ManualElection;
