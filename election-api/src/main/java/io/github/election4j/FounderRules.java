@@ -123,7 +123,7 @@ final class FounderRules {
       faults.add(
           "members",
           named.stream().map(Member::id).toList(),
-          "expected only this member, because expectMembers finds the others");
+          "expected only this member, because {expectMembers} finds the others");
     }
   }
 

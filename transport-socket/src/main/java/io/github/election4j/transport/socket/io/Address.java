@@ -49,8 +49,8 @@ public record Address(String host, int port) {
     }
     return literal().filter(each -> each.getAddress().isAnyLocalAddress()).isPresent()
         ? Optional.of(
-            "expected an address that other members can connect to; to listen on %s, set bind to that address"
-                .formatted(host))
+            "expected an address that other members can connect to; to listen on %s, set bind to %s"
+                .formatted(host, this))
         : Optional.empty();
   }
 

@@ -107,8 +107,8 @@ public final class PortRegistry {
           .getFirst();
     } catch (UnknownHostException unknown) {
       throw new IOException(
-          "cannot listen on %s: %s; use an address of this machine, or set bind to such an address"
-              .formatted(address, unknown.getMessage()),
+          "cannot listen on %s: %s; use an address of this machine, or set bind, for example to 0.0.0.0:%s"
+              .formatted(address, unknown.getMessage(), address.port()),
           unknown);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
