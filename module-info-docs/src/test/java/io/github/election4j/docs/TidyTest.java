@@ -191,7 +191,7 @@ class TidyTest {
       return super.visitSynchronized(block, null);
     }
 
-    /** A builder's method is written with parentheses, and a fault's setting stands in braces. */
+    /** A builder's method is written with parentheses, and a fault's setting in braces. */
     @Override
     public Void visitLiteral(LiteralTree literal, Void nothing) {
       refuse(

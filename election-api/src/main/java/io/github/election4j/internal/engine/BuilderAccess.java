@@ -25,8 +25,8 @@ public abstract class BuilderAccess {
   }
 
   /**
-   * Validates the settings as {@link ElectionBuilder#start()} does, and starts nothing. The plan of
-   * a replica has the first address that the replica would try to bind.
+   * Validates the settings as {@link ElectionBuilder#start()} does, but looks for no engine and
+   * starts nothing. The plan of a replica has the first address that the replica would try to bind.
    *
    * @throws ConfigurationException if the settings are invalid
    */

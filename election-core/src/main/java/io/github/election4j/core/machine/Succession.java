@@ -8,9 +8,9 @@ import io.github.election4j.wire.PeerRequest.Release;
 import java.util.Optional;
 
 /**
- * How this node came to its latest leadership. The work of a leader can outlive its lease, as the
- * program of {@code election run} does, so the next leader must know whether such work may still be
- * running (design, section 4 rule 8, Hand-over). Immutable.
+ * How this node last became the leader. The work of a leader can outlive its lease, as the program
+ * of {@code election run} does, so the next leader must know whether such work may still be running
+ * (design, section 4 rule 8, Hand-over). Immutable.
  *
  * @param term the latest term in which this node has held the promises for a lease; -1 if none
  * @param predecessor who led before {@code term}
@@ -20,7 +20,7 @@ public record Succession(long term, Predecessor predecessor, boolean mayHaveHadL
 
   /** What a leader knows about the leader before it. */
   public enum Predecessor {
-    /** The cluster has had no leader. */
+    /** The cluster has had no leader, as far as this process knows. */
     NONE,
     /** The leader of the previous term has released its lease, after its work had ended. */
     HANDED_OVER,

@@ -234,7 +234,10 @@ final class TickPlanner {
     return tick;
   }
 
-  /** Whether {@code tick} is closer to the recorded {@code run} than to its {@code next} tick. */
+  /**
+   * Whether {@code tick} is closer to the recorded {@code run} than to the recorded {@code next}
+   * tick.
+   */
   private static boolean isCloserToRun(Instant tick, Instant run, Instant next) {
     return Duration.between(run, tick).abs().compareTo(Duration.between(tick, next)) < 0;
   }
