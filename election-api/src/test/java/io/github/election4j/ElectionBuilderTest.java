@@ -143,6 +143,19 @@ class ElectionBuilderTest {
   }
 
   @Test
+  @DisplayName("A service address has 1 to 512 printable ASCII characters, without spaces")
+  void serviceAddress() {
+    assertEquals(Optional.empty(), plan(valid()).work().serviceAddress());
+    for (String address : List.of("!", "https://[::1]:8443/a?b=c,d~", "x".repeat(512))) {
+      assertEquals(
+          Optional.of(address), plan(valid().serviceAddress(address)).work().serviceAddress());
+    }
+    for (String address : List.of("", "a b", "a\r\nb", "\u007f", "http://ü", "x".repeat(513))) {
+      assertEquals(List.of("serviceAddress"), settingsOf(faults(valid().serviceAddress(address))));
+    }
+  }
+
+  @Test
   @DisplayName("The settings of the command and of the starter reach the plan")
   void internalSettings() {
     ElectionBuilder builder = valid();

@@ -472,6 +472,25 @@ class GivenPropertiesTest {
     }
   }
 
+  @Test
+  @DisplayName(
+      "ELECTION_SERVICE_ADDRESS is a setting, unlike the variables of a Kubernetes Service named"
+          + " 'election'")
+  void serviceAddress() {
+    Map<String, String> variables =
+        Map.of(
+            "ELECTION_REPLICAS", "127.0.0.1:1",
+            "ELECTION_SERVICE_ADDRESS", "https://a:8443",
+            "ELECTION_SERVICE_HOST", "10.0.0.1",
+            "ELECTION_SERVICE_PORT", "7400");
+    assertEquals(Optional.of("https://a:8443"), plan(fromMap(variables)).work().serviceAddress());
+    assertEquals(
+        List.of(
+            "service-address is 'a b'; expected 1 to 512 printable ASCII characters, without"
+                + " spaces"),
+        faults(builder("replicas=127.0.0.1:1", "service-address=a b")));
+  }
+
   private static ElectionPlan.Members members(ElectionBuilder builder) {
     return plan(builder).members();
   }

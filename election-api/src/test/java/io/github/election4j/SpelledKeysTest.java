@@ -51,6 +51,7 @@ class SpelledKeysTest {
           Map.entry("ID", "a"),
           Map.entry("ID=HOST:PORT", "a=h:1,b=h:2"),
           Map.entry("NAME", "other"),
+          Map.entry("URL", "https://a:8443"),
           Map.entry("DIR", "other"),
           Map.entry("FILE", "other.pem"),
           Map.entry("SHA256", "00"),

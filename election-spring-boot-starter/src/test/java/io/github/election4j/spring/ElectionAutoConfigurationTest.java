@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -111,6 +112,22 @@ class ElectionAutoConfigurationTest {
           + " different indexed list")
   void textBesideAList() {
     assertRefused(alone() + list(3), "the list election.members");
+  }
+
+  @Test
+  @DisplayName("election.service-address is the leader's address, except for a standalone member")
+  void serviceAddress() throws IOException {
+    variables.put("ELECTION_SERVICE_ADDRESS", "https://a:8443");
+    try (ConfigurableApplicationContext application = run(alone(), "")) {
+      Election election = application.getBean(Election.class);
+      Await.until("it leads", election::isLeader);
+      assertEquals(Optional.of("https://a:8443"), election.leaderServiceAddress());
+    }
+    try (ConfigurableApplicationContext application = run("election.standalone=true", "")) {
+      Election election = application.getBean(Election.class);
+      assertTrue(election.isLeader());
+      assertEquals(Optional.empty(), election.leaderServiceAddress());
+    }
   }
 
   /** The address is reserved for documentation, so that no machine can bind it. */

@@ -23,6 +23,7 @@ import io.github.election4j.core.records.RecordFile;
 import io.github.election4j.core.runtime.StatusQueries;
 import io.github.election4j.core.store.DiskCheck;
 import io.github.election4j.core.testkit.SimulatedPlatform;
+import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.VoteRecord;
@@ -108,7 +109,7 @@ public final class VirtualMember {
         WiredDriver.wire(
             environment,
             machine,
-            setup.settings(),
+            TestPlan.of(setup.settings()).build(),
             (before, after, nowNanos) -> {},
             (published, listener) -> newOutputs(listener));
     view = wired.view();

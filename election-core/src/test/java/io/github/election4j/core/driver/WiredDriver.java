@@ -5,7 +5,6 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.ElectionCounters;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.ElectionMachine;
@@ -14,7 +13,6 @@ import io.github.election4j.core.monitor.Monitor;
 import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.replicas.facts.Listing;
 import io.github.election4j.core.runtime.ReplicaDriver;
-import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.internal.engine.ElectionPlan;
 import io.github.election4j.spi.NonBlockingTransport;
 import java.util.Map;
@@ -43,10 +41,9 @@ public record WiredDriver(
   public static WiredDriver wire(
       Environment environment,
       ElectionMachine machine,
-      ElectionSettings settings,
+      ElectionPlan plan,
       PublishedView.LeaseListener leaseListener,
       BiFunction<PublishedView, Monitor, Outputs> newOutputs) {
-    ElectionPlan plan = TestPlan.of(settings).build();
     LeaseMargin margin = new LeaseMargin();
     PublishedView view =
         new PublishedView(
@@ -56,8 +53,7 @@ public record WiredDriver(
               margin.onLease(before, after, nowNanos);
               leaseListener.onLease(before, after, nowNanos);
             });
-    MemberLog log =
-        new MemberLog(settings.group(), machine.self().id(), () -> view.current().term());
+    MemberLog log = new MemberLog(plan.group(), machine.self().id(), () -> view.current().term());
     Monitor.Sources sources =
         new Monitor.Sources(
             view,

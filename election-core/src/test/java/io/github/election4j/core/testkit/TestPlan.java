@@ -44,6 +44,7 @@ public final class TestPlan {
   private Duration yieldAfter = Duration.ZERO;
   private Duration jobGrace = Duration.ZERO;
   private boolean rehearse;
+  private Optional<String> serviceAddress = Optional.empty();
   private TransportProvider transport = new Unopened();
   private Storage storage = new Storage.Volatile();
   private List<ElectionListener> listeners = List.of();
@@ -137,6 +138,11 @@ public final class TestPlan {
     return this;
   }
 
+  public TestPlan serviceAddress(Optional<String> value) {
+    serviceAddress = value;
+    return this;
+  }
+
   public TestPlan listener(ElectionListener value) {
     listeners = List.of(value);
     return this;
@@ -171,7 +177,8 @@ public final class TestPlan {
             jobGrace,
             /* failoverWait= */ Duration.ZERO,
             handOver.closeTimeout(),
-            handOver.onShutdown() ? OnShutdown.CLOSE : OnShutdown.STAY_OPEN),
+            handOver.onShutdown() ? OnShutdown.CLOSE : OnShutdown.STAY_OPEN,
+            serviceAddress),
         new ElectionPlan.Plugins(transport, storage, listeners, observers));
   }
 

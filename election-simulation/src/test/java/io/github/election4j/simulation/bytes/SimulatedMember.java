@@ -18,6 +18,7 @@ import io.github.election4j.core.records.RecordFile;
 import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.replicas.facts.Listing;
 import io.github.election4j.core.runtime.ReplicaDriver;
+import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.wire.RequestHeader;
@@ -65,7 +66,7 @@ public final class SimulatedMember {
         WiredDriver.wire(
             parts.environment(),
             machine,
-            settings,
+            TestPlan.of(settings).build(),
             (before, after, nowNanos) -> check(),
             (view, monitor) ->
                 new Outputs(

@@ -27,6 +27,7 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
   public enum Ground {
     CLUSTER,
     COMMANDS,
+    SERVICES,
     FOUNDERS,
     ALL_FOUNDERS,
     GATHERING,

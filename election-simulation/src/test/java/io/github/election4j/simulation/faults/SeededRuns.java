@@ -51,6 +51,7 @@ public final class SeededRuns implements MutantSearch {
           case RECORDS -> new RecordsRun(seed);
           case ATTACK -> Attack.of(seed);
           case COMMANDS -> new CommandsRun(seed);
+          case SERVICES -> SimulatedRun.withServices(seed);
           case CLUSTER -> new SimulatedRun(RunId.of(seed));
           case BYTES, GROWTH, SCENARIO, THREADS, EXPLORATION ->
               throw new IllegalArgumentException(ground + " has no run of messages");

@@ -16,6 +16,7 @@ import io.github.election4j.internal.engine.ElectionPlan;
 import io.github.election4j.simulation.checks.Exclusivity;
 import io.github.election4j.simulation.checks.Predecessors;
 import io.github.election4j.simulation.checks.Roster;
+import io.github.election4j.simulation.checks.Services;
 import io.github.election4j.simulation.checks.Stretches;
 import io.github.election4j.simulation.jobs.JobHistory;
 import io.github.election4j.simulation.messages.Messenger.OutgoingCall;
@@ -48,6 +49,7 @@ public abstract class Cluster {
   private final SimulatedNetwork network;
   private final Messenger messenger;
   private final Stretches stretches = new Stretches();
+  private Optional<Services> services = Optional.empty();
   private final List<SimulatedNode> nodes = new ArrayList<>();
 
   /** Nodes that have not been started; {@code exclusive} if two must never be active at once. */
@@ -120,6 +122,15 @@ public abstract class Cluster {
 
   public List<SimulatedNode> nodes() {
     return nodes;
+  }
+
+  /** Gives the processes service addresses. Call before any node starts. */
+  void addServices() {
+    services = Optional.of(new Services(timeline()));
+  }
+
+  Optional<Services> services() {
+    return services;
   }
 
   Stretches stretches() {

@@ -15,6 +15,7 @@ import io.github.election4j.core.testkit.NodeClock;
 import io.github.election4j.core.testkit.Timeline;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.checks.Run;
+import io.github.election4j.simulation.checks.Services;
 import io.github.election4j.simulation.checks.Stretches;
 import io.github.election4j.simulation.messages.Campaigns.RunResult;
 import io.github.election4j.wire.Configuration;
@@ -69,6 +70,17 @@ public final class SimulatedRun implements Run {
     random = root.split();
   }
 
+  /** Returns a run whose members have service addresses. */
+  public static SimulatedRun withServices(long seed) {
+    SimulatedRun run = new SimulatedRun(RunId.of(seed));
+    run.cluster.addServices();
+    return run;
+  }
+
+  public Services services() {
+    return cluster.services().orElseThrow();
+  }
+
   SimulationPlan plan() {
     return plan;
   }
@@ -116,6 +128,7 @@ public final class SimulatedRun implements Run {
       new SoleEligible(cluster, random.split(), leaderPatienceNanos()).afterFaults();
     }
     awaitLeader();
+    cluster.services().ifPresent(Services::awaitLearned);
     settle();
     if (plan.changesMembers()) {
       awaitMembers();
@@ -137,6 +150,7 @@ public final class SimulatedRun implements Run {
       awaitPreferredLeader();
       new SoleEligible(cluster, random.split(), leaderPatienceNanos()).afterCalm();
     }
+    cluster.services().ifPresent(Services::awaitLearned);
     return new RunResult(
         timeline().now(),
         timeline().happened(),

@@ -7,6 +7,7 @@ package io.github.election4j.simulation.messages;
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.testkit.Nanos;
+import io.github.election4j.simulation.checks.Services;
 import io.github.election4j.simulation.jobs.JobProcess;
 import io.github.election4j.simulation.jobs.SimulatedEnvelopes;
 import io.github.election4j.simulation.messages.Messenger.CallTimeouts;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /**
  * The transport of one process: the SPI towards the driver, and the {@link Messenger} towards the
@@ -100,6 +102,11 @@ final class SimulatedTransport implements NonBlockingTransport {
             return cluster.refusesConnections();
           }
         };
+    if (process.service().isPresent()) {
+      Supplier<Optional<Services.Service>> callee =
+          () -> peer.isRunning() ? peer.process().service() : Optional.empty();
+      return process.service().get().exchange(member, request, timeout, route, callee);
+    }
     return process.jobs().orElseThrow().envelopes().exchange(member.id(), request, timeout, route);
   }
 

@@ -24,6 +24,7 @@ import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.checks.Exclusivity;
 import io.github.election4j.simulation.checks.Predecessors;
 import io.github.election4j.simulation.checks.ProcessChecks.EventOrder;
+import io.github.election4j.simulation.checks.Services;
 import io.github.election4j.simulation.checks.Step;
 import io.github.election4j.simulation.messages.Cluster.World;
 import io.github.election4j.simulation.messages.Messenger.OutgoingCall;
@@ -236,6 +237,7 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
     }
     watch.shown(index, shown, machine.view());
     process.tasks().onStepEnded(stepNanos);
+    process.service().ifPresent(Services.Service::check);
   }
 
   @Override

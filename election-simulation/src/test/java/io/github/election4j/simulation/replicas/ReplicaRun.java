@@ -17,6 +17,7 @@ import io.github.election4j.internal.engine.ReplicaList;
 import io.github.election4j.simulation.checks.Exclusivity;
 import io.github.election4j.simulation.checks.Roster;
 import io.github.election4j.simulation.checks.Run;
+import io.github.election4j.simulation.checks.Services;
 import io.github.election4j.simulation.jobs.JobHistory;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +60,9 @@ public final class ReplicaRun implements Run, ReplicaHosts {
   private final List<Supplier<String>> lines = new ArrayList<>();
   private final int lossOdds;
 
+  /** Present if the replicas have service addresses. */
+  Optional<Services> services = Optional.empty();
+
   private long lastLineNanos;
   private int linesAtInstant;
 
@@ -97,7 +101,17 @@ public final class ReplicaRun implements Run, ReplicaHosts {
 
   @Override
   public void run() {
-    runSilently(orchestrator::run);
+    runSilently(
+        () -> {
+          orchestrator.run();
+          services.ifPresent(Services::awaitLearned);
+        });
+  }
+
+  /** Gives the replicas service addresses. Call before {@link #run}. */
+  public Services addServices() {
+    services = Optional.of(new Services(timeline));
+    return services.get();
   }
 
   /** Lets a script act on the first application, in place of the random faults. */

@@ -1,0 +1,141 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.github.election4j.Leader;
+import io.github.election4j.Member;
+import io.github.election4j.Registration;
+import io.github.election4j.core.work.WorkHost;
+import io.github.election4j.internal.address.ServiceAddress;
+import io.github.election4j.wire.Envelope;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Asks each new leader for its service address, and answers that question for this member. The
+ * manual's protocol page specifies the envelopes. A member without a service address never asks.
+ *
+ * <p>An address is constant in a process, so the replies need no term and no order. A reply is
+ * stored in the {@link Inquiry} for one {@link Leader}, which is dropped when the leader changes. A
+ * late reply therefore changes an object that nobody reads.
+ */
+final class ServiceAddresses {
+
+  private static final int QUESTION = 10;
+  private static final int ANSWER = 11;
+
+  private static final long FIRST_RETRY_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long MAX_RETRY_NANOS = Duration.ofSeconds(10).toNanos();
+
+  private final Optional<String> own;
+  private final WorkHost host;
+
+  /** Written in the driver's executor, and read by any thread. */
+  private volatile Optional<Inquiry> latest = Optional.empty();
+
+  ServiceAddresses(Optional<String> own, WorkHost host) {
+    this.own = own;
+    this.host = host;
+  }
+
+  /** Returns whether {@code request} asks for the service address. Its body is ignored. */
+  static boolean isQuestion(Envelope request) {
+    return request.kind() == QUESTION;
+  }
+
+  /** Returns the reply to the question. May be called on any thread. */
+  Envelope answer() {
+    return new Envelope(host.members().self(), ANSWER, own.orElse("").getBytes(US_ASCII));
+  }
+
+  /** Returns the address of {@code leader}, if it is known. May be called on any thread. */
+  Optional<String> addressOf(Leader leader) {
+    return latest.filter(inquiry -> inquiry.leader.equals(leader)).flatMap(Inquiry::address);
+  }
+
+  /**
+   * Call in the executor, before a view with {@code leader} is published. A reader that sees this
+   * member as the leader then also gets its address.
+   */
+  void onLeader(Optional<Leader> leader) {
+    if (own.isPresent() && !leader.equals(latest.map(inquiry -> inquiry.leader))) {
+      latest.ifPresent(Inquiry::cancel);
+      latest = leader.map(Inquiry::new);
+      latest.ifPresent(Inquiry::begin);
+    }
+  }
+
+  /** The search for the address of one leader. */
+  private final class Inquiry {
+
+    private final Leader leader;
+    private volatile Optional<String> address = Optional.empty();
+
+    // The following fields are confined to the executor.
+    private long retryNanos = FIRST_RETRY_NANOS;
+    private Registration retry = () -> {};
+    private boolean isCancelled;
+
+    Inquiry(Leader leader) {
+      this.leader = leader;
+    }
+
+    Optional<String> address() {
+      return address;
+    }
+
+    void begin() {
+      if (leader.id().equals(host.members().self())) {
+        address = own;
+      } else if (!leader.address().isEmpty()) {
+        // Without its address, the leader cannot be asked. That address arrives in a new Leader.
+        ask();
+      }
+    }
+
+    /** Sends on a worker, because the transport may be the application's code. */
+    private void ask() {
+      host.executeBlocking("service-address", this::send);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // whenComplete() handles each failure.
+    private void send() {
+      // thenCompose() catches what the transport throws.
+      CompletableFuture.completedFuture(new Envelope(host.members().self(), QUESTION, new byte[0]))
+          .thenCompose(
+              question -> host.exchange(Member.of(leader.id(), leader.address()), question))
+          .whenComplete(
+              (reply, failure) -> {
+                if (failure == null) {
+                  address = addressIn(reply);
+                } else {
+                  host.execute(this::askLater);
+                }
+              });
+    }
+
+    /** An invalid reply counts as no address, and is final, because the leader would repeat it. */
+    private Optional<String> addressIn(Envelope reply) {
+      boolean isAnswer = reply.kind() == ANSWER && reply.sender().equals(leader.id());
+      String text = new String(reply.body(), US_ASCII);
+      return isAnswer && ServiceAddress.isValid(text) ? Optional.of(text) : Optional.empty();
+    }
+
+    private void askLater() {
+      if (!isCancelled) {
+        retry = host.executeAfter(retryNanos, this::ask);
+        retryNanos = Math.min(2 * retryNanos, MAX_RETRY_NANOS);
+      }
+    }
+
+    void cancel() {
+      isCancelled = true;
+      retry.close();
+    }
+  }
+}
