@@ -14,10 +14,11 @@
   <name>election4j example programs</name>
 
   <properties>
-    <!-- Its tests use InMemoryCluster and the example transports, which the programs do not. -->
+    <!-- Its tests use InMemoryCluster and the classes of the transports, which the programs do not. -->
     <argLine>
       ${tests.jvm}
       --add-reads io.github.election4j.examples=io.github.election4j.transport.inmemory
+      --add-reads io.github.election4j.examples=io.github.election4j.transport.socket
       --add-reads io.github.election4j.examples=io.github.election4j.examples.http
       --add-reads io.github.election4j.examples=io.github.election4j.examples.udp
     </argLine>
@@ -42,6 +43,7 @@
     <dependency>
       <groupId>io.github.election4j</groupId>
       <artifactId>election-transport-socket</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.github.election4j</groupId>

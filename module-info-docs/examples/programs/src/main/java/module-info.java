@@ -3,13 +3,10 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-/**
- * Programs to copy. Engine and transport are services, found at run time. Only {@code Gateway}
- * needs the socket transport.
- */
+/** Programs to copy. Engine and transport are services, found at run time. */
 module io.github.election4j.examples {
   requires io.github.election4j;
-  requires static io.github.election4j.transport.socket;
-  requires java.net.http;
+  // For the tests only, which call the programs over HTTP.
+  requires static java.net.http;
   requires jdk.httpserver;
 }

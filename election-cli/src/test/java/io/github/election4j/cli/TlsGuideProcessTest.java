@@ -5,14 +5,17 @@
 package io.github.election4j.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.Member;
 import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.Manual;
 import io.github.election4j.cli.testkit.Replicas;
 import io.github.election4j.cli.testkit.Shell;
 import io.github.election4j.cli.testkit.StallProof;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.SocketTls;
 import io.github.election4j.transport.socket.SocketTransport;
@@ -155,6 +158,35 @@ class TlsGuideProcessTest {
     String port = Integer.toString(FreePorts.next());
     String output = shell.run(inOneGo(Manual.block(PAGE, "election resign").replace("7400", port)));
     assertTrue(output.matches("'a' leads term \\d+\\n"), output);
+  }
+
+  @Test
+  @DisplayName(
+      "The client certificate from the guide to standbys finds the leader, and can neither act as"
+          + " a member nor issue certificates")
+  void clientFindsLeader() throws Exception {
+    Shell shell = new Shell(folder);
+    shell.run(
+        Manual.certificateCommand("default") + Manual.block("guide/standby.md", "client.pem"));
+    assertEquals("600\n", shell.run("stat -c %a client.pem"));
+    assertFalse(Files.readString(folder.resolve("ca.pem")).contains("PRIVATE KEY"));
+    String constraints = shell.run("openssl x509 -in client.pem -noout -ext basicConstraints");
+    assertTrue(constraints.contains("CA:FALSE") && !constraints.contains("CA:TRUE"), constraints);
+    Member member = Member.of("a", FreePorts.nextAddress());
+    String run =
+        "exec election run --id a --state /var/lib/election --member a=" + member.address();
+    start("a", folder, run + " --tls-cert cluster.pem");
+
+    Path client = folder.resolve("client.pem");
+    SocketTls tls =
+        SocketTls.builder().certificate(client, client).authority(folder.resolve("ca.pem")).build();
+    assertEquals(
+        "a", SocketTransport.findLeader("default", List.of(member), Await.TIMEOUT, tls).id());
+    String check =
+        "! election run --check --id a --state other --member a=%s --tls-cert client.pem --tls-ca"
+            + " ca.pem 2>&1";
+    String refusal = shell.run(check.formatted(member.address()));
+    assertTrue(refusal.contains("election://default/a"), refusal);
   }
 
   @ParameterizedTest
