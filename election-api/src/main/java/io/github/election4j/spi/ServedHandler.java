@@ -48,7 +48,7 @@ public final class ServedHandler {
   /**
    * The maximum number of {@link Envelope} messages that are handled concurrently. The limit is
    * low, because envelopes are larger than requests, and a leader sends only one envelope at a time
-   * to each member.
+   * to each member. The followers' questions for the service address are answered at once.
    */
   private static final int MAX_ENVELOPES = 32;
 

@@ -12,7 +12,11 @@ import java.time.Duration;
 
 /** The services that all {@link GroupDriver}s of a process share. */
 public record Environment(
-    Platform platform, Scheduler scheduler, CampaignLimiter campaigns, DelayTracker delays) {
+    Platform platform,
+    Scheduler scheduler,
+    CampaignLimiter campaigns,
+    QuestionLimiter questions,
+    DelayTracker delays) {
 
   /**
    * Creates an environment with a new scheduler. The caller must shut the scheduler down when the
@@ -32,6 +36,7 @@ public record Environment(
         platform,
         scheduler,
         new CampaignLimiter(scheduler, platform.availableProcessors()),
+        new QuestionLimiter(),
         new DelayTracker(delayPeriod));
   }
 }

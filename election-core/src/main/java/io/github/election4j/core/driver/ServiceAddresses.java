@@ -34,13 +34,15 @@ final class ServiceAddresses {
 
   private final Optional<String> own;
   private final WorkHost host;
+  private final QuestionLimiter limiter;
 
   /** Written in the driver's executor, and read by any thread. */
   private volatile Optional<Inquiry> latest = Optional.empty();
 
-  ServiceAddresses(Optional<String> own, WorkHost host) {
+  ServiceAddresses(Optional<String> own, WorkHost host, QuestionLimiter limiter) {
     this.own = own;
     this.host = host;
+    this.limiter = limiter;
   }
 
   /** Returns whether {@code request} asks for the service address. Its body is ignored. */
@@ -71,15 +73,15 @@ final class ServiceAddresses {
   }
 
   /** The search for the address of one leader. */
-  private final class Inquiry {
+  private final class Inquiry implements QuestionLimiter.Question {
 
     private final Leader leader;
     private volatile Optional<String> address = Optional.empty();
+    private volatile boolean isCancelled;
 
     // The following fields are confined to the executor.
     private long retryNanos = FIRST_RETRY_NANOS;
     private Registration retry = () -> {};
-    private boolean isCancelled;
 
     Inquiry(Leader leader) {
       this.leader = leader;
@@ -93,14 +95,23 @@ final class ServiceAddresses {
       if (leader.id().equals(host.members().self())) {
         address = own;
       } else if (!leader.address().isEmpty()) {
-        // Without its address, the leader cannot be asked. That address arrives in a new Leader.
+        // If the member's address is not known yet, it arrives later in another Leader.
         ask();
       }
     }
 
-    /** Sends on a worker, because the transport may be the application's code. */
     private void ask() {
+      limiter.submit(this);
+    }
+
+    /** Sends on a worker, because the transport may be the application's code. */
+    @Override
+    public boolean trySend() {
+      if (isCancelled) {
+        return false;
+      }
       host.executeBlocking("service-address", this::send);
+      return true;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // whenComplete() handles each failure.
@@ -111,6 +122,7 @@ final class ServiceAddresses {
               question -> host.exchange(Member.of(leader.id(), leader.address()), question))
           .whenComplete(
               (reply, failure) -> {
+                limiter.onEnded();
                 if (failure == null) {
                   address = addressIn(reply);
                 } else {

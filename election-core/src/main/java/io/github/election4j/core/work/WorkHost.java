@@ -21,9 +21,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The services that {@link LeaderWork} needs from the member that hosts it. The methods may be
- * called from any thread, except for the callbacks in the last section of this interface, which are
- * called in the member's executor.
+ * The services that {@link LeaderWork} needs from the member that hosts it. The questions for
+ * service addresses use them too. The methods may be called from any thread, except for the
+ * callbacks in the last section of this interface, which are called in the member's executor.
  */
 public interface WorkHost {
 

@@ -6,6 +6,7 @@ package io.github.election4j.core.driver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
@@ -29,11 +30,15 @@ import io.github.election4j.spi.Speaker;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.ReplyHeader;
+import io.github.election4j.wire.ReplyHeader.Hints;
 import io.github.election4j.wire.Request;
 import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,12 +70,16 @@ class ServiceAddressesTest {
   private final SimulatedPlatform platform =
       new SimulatedPlatform(
           timeline, new NodeClock(0, NodeClock.TRUE_RATE), new SplittableRandom(1));
+  private final Environment process = Environment.start(platform);
   private final List<Question> questions = new ArrayList<>();
   private WiredDriver member;
   private long round;
 
   /** While this is true, the transport throws instead of returning a future. */
   private boolean transportThrows;
+
+  /** While this is true, the peers vote for "a", and report a promise to another leader. */
+  private boolean peersVote;
 
   private record Question(
       Member to, Envelope envelope, long atNanos, CompletableFuture<Envelope> reply) {
@@ -98,7 +107,7 @@ class ServiceAddressesTest {
             new SplittableRandom(1));
     member =
         WiredDriver.wire(
-            Environment.start(platform),
+            process,
             machine,
             plan.build(),
             (before, after, nowNanos) -> {},
@@ -147,7 +156,7 @@ class ServiceAddressesTest {
   }
 
   @Test
-  @DisplayName("A follower asks its leader once, and shows the address from the answer on")
+  @DisplayName("A follower asks its leader once, and returns the address from the answer on")
   void asksOnce() {
     startFollowingB();
     assertEquals(MEMBERS.get(1), questions.getFirst().to());
@@ -184,7 +193,7 @@ class ServiceAddressesTest {
   }
 
   @Test
-  @DisplayName("A leader shows its own address, and sends no envelope")
+  @DisplayName("A leader returns its own address, and sends no envelope")
   void leader() {
     start(Optional.of(OWN), Configurations.bootstrap(MEMBERS.subList(0, 1)));
     pass(Duration.ofHours(1));
@@ -192,6 +201,45 @@ class ServiceAddressesTest {
     assertEquals(Role.LEADER, member.view().current().role());
     assertEquals(Optional.of(OWN), shown());
     assertEquals(List.of(), questions);
+  }
+
+  @Test
+  @DisplayName("A leader returns its address while it still waits for the previous lease")
+  void beforeActive() {
+    peersVote = true;
+    start(Optional.of(OWN), LED);
+    while (member.view().current().role() != Role.LEADER && timeline.now() < 3_600 * Nanos.SECOND) {
+      pass(Duration.ofSeconds(1));
+    }
+
+    assertEquals(Role.LEADER, member.view().current().role());
+    assertFalse(member.view().isActive());
+    assertEquals(Optional.of(OWN), shown());
+  }
+
+  @Test
+  @DisplayName(
+      "The groups of a process share a limit on questions, and a closed group skips its turn")
+  void manyGroups() {
+    int limit = QuestionLimiter.MAX_IN_FLIGHT;
+    List<GroupDriver> groups = new ArrayList<>();
+    while (groups.size() < 3 * limit) {
+      startFollowingB();
+      groups.add(member.driver());
+    }
+    assertEquals(limit, questions.size());
+
+    groups.removeLast().submit(new Input.CloseRequested());
+    questions.getFirst().fail();
+    for (int answered = 1; answered < questions.size(); answered++) {
+      questions.get(answered).answer("https://b:8443");
+      pass(Duration.ofMillis(100));
+      assertTrue(questions.size() - answered <= limit + 1);
+    }
+
+    assertEquals(groups.size() + 1, questions.size());
+    groups.forEach(
+        each -> assertEquals(Optional.of("https://b:8443"), each.leaderServiceAddress()));
   }
 
   @Test
@@ -323,7 +371,7 @@ class ServiceAddressesTest {
     public void refuse(String reason) {}
   }
 
-  /** Loses all requests, and keeps the envelopes for the test. */
+  /** Loses all requests unless {@link #peersVote}, and keeps the envelopes for the test. */
   private final class PlayedTransport implements NonBlockingTransport {
 
     @Override
@@ -336,7 +384,19 @@ class ServiceAddressesTest {
     }
 
     @Override
-    public void send(Member to, Request request, Duration timeout, ReplyReceiver receiver) {}
+    public void send(Member to, Request request, Duration timeout, ReplyReceiver receiver) {
+      if (peersVote && request instanceof PeerRequest.PreVoteRequest preVote) {
+        receiver.replied(new PeerReply.PreVoteReply(grant(to, preVote)));
+      } else if (peersVote && request instanceof PeerRequest.VoteRequest vote) {
+        receiver.replied(new PeerReply.VoteReply(grant(to, vote), 60 * Nanos.SECOND));
+      }
+    }
+
+    private ReplyHeader grant(Member voter, PeerRequest request) {
+      RequestHeader header = request.header();
+      return new ReplyHeader(
+          new Sender(voter.id(), 1, 7), header.term(), header.round(), Verdict.GRANTED, Hints.NONE);
+    }
 
     @Override
     public void serve(RequestHandler handler) {}

@@ -14,6 +14,7 @@ import io.github.election4j.transport.inmemory.InMemoryCluster;
 import io.github.election4j.transport.inmemory.ManualElection;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -53,7 +54,7 @@ class LeaderServiceAddressTest {
     Supplier<List<Optional<String>>> shown =
         () -> members.stream().map(Election::leaderServiceAddress).distinct().toList();
     Await.until(
-        "all show " + expected, () -> shown.get().equals(List.of(Optional.of(expected))), shown);
+        "all return " + expected, () -> shown.get().equals(List.of(Optional.of(expected))), shown);
   }
 
   @Test
@@ -75,7 +76,7 @@ class LeaderServiceAddressTest {
   }
 
   @Test
-  @DisplayName("A member without the setting shows no address, nor do its followers")
+  @DisplayName("A member without the setting returns no address, nor do its followers")
   void withoutSetting() throws Exception {
     try (InMemoryCluster cluster = start(id -> !id.equals("b"))) {
       Clusters.agreed(cluster);
@@ -86,9 +87,11 @@ class LeaderServiceAddressTest {
       Clusters.transfer(cluster.member("a"), "b");
       Clusters.agreed(cluster);
 
-      cluster
-          .members()
-          .forEach(each -> assertEquals(Optional.empty(), each.leaderServiceAddress()));
+      Await.holdsFor(
+          Duration.ofMillis(300),
+          "no member has an address",
+          () -> cluster.members().stream().allMatch(each -> each.leaderServiceAddress().isEmpty()),
+          cluster::members);
     }
   }
 

@@ -132,8 +132,7 @@ public enum Invariant {
   QUIET_WHEN_WELL(
       "While nothing goes wrong nobody changes its role or asks for votes, and only the leader's"
           + " heartbeats are sent"),
-  ADDRESS_IS_THE_LEADERS(
-      "A member shows only a service address of the member that it names as the leader"),
+  ADDRESS_IS_THE_LEADERS("A member returns only a service address of its known leader"),
   ADDRESS_IS_LEARNED(
       "When faults stop, each member with a service address learns that of the leader's process,"
           + " and no other member asks"),

@@ -62,17 +62,17 @@ public final class Services {
     return process;
   }
 
-  /** Counts the processes that have shown a leader's address while they had no vote. */
+  /** Counts the processes that have returned a leader's address while they had no vote. */
   public long informedNonVoters() {
     return processes.stream().filter(process -> process.wasInformedWithoutVote).count();
   }
 
-  /** Counts the processes that have shown the addresses of leaders of several clusters. */
+  /** Counts the processes that have returned the addresses of leaders of several clusters. */
   public long informedInSeveralClusters() {
     return processes.stream().filter(process -> process.origins.size() > 1).count();
   }
 
-  /** Counts the processes that have shown a leader's address after their own id had changed. */
+  /** Counts the processes that have returned a leader's address after their own id had changed. */
   public long informedAfterMove() {
     return processes.stream().filter(process -> process.wasInformedAfterMove).count();
   }
@@ -170,15 +170,15 @@ public final class Services {
         return;
       }
       Service owner = byAddress.get(shown.get());
-      if (address.isEmpty() || owner == null || !owner.isNamedBy(view)) {
-        fail(Invariant.ADDRESS_IS_THE_LEADERS, "shows the address of " + owner);
+      if (address.isEmpty() || owner == null || !owner.isLeaderIn(view)) {
+        fail(Invariant.ADDRESS_IS_THE_LEADERS, "returns the address of " + owner);
       }
       origins.add(view.cluster().configuration().origin());
       wasInformedWithoutVote |= view.role() == Role.OBSERVER;
       wasInformedAfterMove |= !id().equals(firstId);
     }
 
-    private boolean isNamedBy(NodeView view) {
+    private boolean isLeaderIn(NodeView view) {
       return view.leader().filter(leader -> leader.id().equals(id())).isPresent();
     }
 
@@ -186,13 +186,13 @@ public final class Services {
       timeline.fail(new Violation(invariant, this + ", " + finding));
     }
 
-    /** Whether it shows the address of the running process that it follows, if there is one. */
+    /** Whether it returns the address of the running process that it follows, if there is one. */
     private boolean hasLearned() {
       NodeView view = wired.view().current();
       return platform.isKilled()
           || address.isEmpty()
           || processes.stream()
-              .filter(other -> !other.platform.isKilled() && other.isNamedBy(view))
+              .filter(other -> !other.platform.isKilled() && other.isLeaderIn(view))
               .allMatch(leader -> leader.address.equals(wired.driver().leaderServiceAddress()));
     }
 

@@ -42,7 +42,7 @@ class ServicesTest {
 
   @Test
   @LongSearch
-  @DisplayName("Voters and observers show only the address of their leader, and all learn it")
+  @DisplayName("Voters and observers return only the address of their leader, and all learn it")
   void persistentMembers() {
     long observers = 0;
     for (long seed = 1; seed <= MEMBER_RUNS; seed++) {
