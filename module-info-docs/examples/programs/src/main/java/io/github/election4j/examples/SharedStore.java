@@ -21,7 +21,12 @@ final class SharedStore {
   }
 
   private final Store.Loader loader;
-  private final Lock lock = new ReentrantLock();
+
+  /**
+   * Fair, or a quick first user could close the store before those who have waited for the load.
+   */
+  private final Lock lock = new ReentrantLock(true);
+
   private final Condition closed = lock.newCondition();
 
   // The lock guards the following fields. The store is present while it has users.

@@ -30,8 +30,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * An active/standby HTTP service. The leader loads its state and serves the requests, and the
  * standbys redirect to the leader. The argument is this process's address, such as {@code
- * http://10.0.0.1:8080}. The member's settings are environment variables, such as {@code
- * ELECTION_REPLICAS} and {@code ELECTION_TLS_CERT}.
+ * http://10.0.0.1:8080}. Apart from that address and the grace period, the member's settings are
+ * environment variables, such as {@code ELECTION_REPLICAS} and {@code ELECTION_TLS_CERT}.
  */
 final class StandbyService implements HttpHandler {
 
@@ -89,6 +89,9 @@ final class StandbyService implements HttpHandler {
       byte[] body = http.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
       if (body.length > MAX_BODY_BYTES) {
         reply(http, HTTP_ENTITY_TOO_LARGE);
+      } else if (!target(http).startsWith("/")) {
+        // A target such as %2F@other.example would change the host of a redirect.
+        reply(http, HTTP_BAD_REQUEST);
       } else {
         serveOrRedirect(http, new String(body, StandardCharsets.UTF_8));
       }
@@ -126,7 +129,7 @@ final class StandbyService implements HttpHandler {
     reply(http, leader.isPresent() ? TEMPORARY_REDIRECT : HTTP_UNAVAILABLE);
   }
 
-  /** Returns only the path and the query, so that a client cannot choose another host. */
+  /** Returns the path and the query, without a host that the client may have sent. */
   private static String target(HttpExchange http) {
     URI asked = http.getRequestURI();
     return asked.getRawPath() + (asked.getRawQuery() == null ? "" : "?" + asked.getRawQuery());

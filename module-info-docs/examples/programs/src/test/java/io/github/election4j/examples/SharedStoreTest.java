@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The store that the users of a term share")
@@ -61,16 +62,19 @@ class SharedStoreTest {
     }
   }
 
+  private SharedStore loadingAfter(CompletableFuture<?> mayLoad) {
+    return new SharedStore(
+        term -> {
+          mayLoad.join();
+          return new RecordingStore(term, lines::add);
+        });
+  }
+
   @Test
   @DisplayName("The first user loads the store, a second waits for it, and the last user closes it")
   void firstAndLast() throws Exception {
     CompletableFuture<Void> mayLoad = new CompletableFuture<>();
-    SharedStore slow =
-        new SharedStore(
-            term -> {
-              mayLoad.join();
-              return new RecordingStore(term, lines::add);
-            });
+    SharedStore slow = loadingAfter(mayLoad);
     User task = new User(slow, 1);
     User job = new User(slow, 1);
     task.awaitBlocked();
@@ -82,6 +86,25 @@ class SharedStoreTest {
     assertEquals(List.of("loaded 1"), lines);
     job.end();
     assertEquals(List.of("loaded 1", "closed 1"), lines);
+  }
+
+  @RepeatedTest(20)
+  @DisplayName("A first user that ends at once does not close the store before a user that waits")
+  void quickFirstUser() throws Exception {
+    CompletableFuture<Void> mayLoad = new CompletableFuture<>();
+    SharedStore slow = loadingAfter(mayLoad);
+    User job = new User(slow, 1);
+    job.awaitBlocked();
+    User task = new User(slow, 1);
+    task.awaitBlocked();
+
+    job.mayEnd.complete(null);
+    mayLoad.complete(null);
+    job.end();
+    task.began.join();
+
+    assertEquals(List.of("loaded 1"), lines);
+    task.end();
   }
 
   @Test

@@ -5,7 +5,6 @@
 package io.github.election4j.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.examples.ServiceProcess.Command;
@@ -65,12 +64,12 @@ class StandbyServiceProcessTest {
     leader.signal("TERM");
     Await.until("the leader refuses new requests", () -> post(leader, "entry").join() == 503);
     assertEquals(Optional.of(leader), redirectOf(without(leader).getFirst()));
-    assertEquals(0, leader.count("closed"), leader::toString);
+    assertEquals(1, openStores(leader), leader::toString);
     leader.send(Command.RELEASE);
 
     held.forEach(status -> assertEquals(200, status.join(), leader::toString));
     leader.awaitExit();
-    assertEquals(leader.count("loaded"), leader.count("closed"), leader::toString);
+    assertEquals(0, openStores(leader), leader::toString);
     awaitLeader(without(leader));
   }
 
@@ -98,8 +97,8 @@ class StandbyServiceProcessTest {
     ServiceProcess next = awaitLeader(without(paused));
     paused.signal("CONT");
 
-    held.forEach(status -> assertNotEquals(200, status.join(), paused::toString));
-    Await.until("the store is closed", () -> paused.count("closed") == 1, paused::toString);
+    held.forEach(status -> assertEquals(500, status.join(), paused::toString));
+    Await.until("the store is closed", () -> openStores(paused) == 0, paused::toString);
     assertEquals(next, awaitLeader(processes));
   }
 
@@ -137,6 +136,13 @@ class StandbyServiceProcessTest {
             "ELECTION_LEASE", "5s");
     processes.add(new ServiceProcess(ServiceProcess.Recorded.class, id, variables, folder));
     return processes.getLast();
+  }
+
+  /**
+   * A request can load and close a store before the task has begun, so only this count is fixed.
+   */
+  private static long openStores(ServiceProcess process) {
+    return process.count("loaded") - process.count("closed");
   }
 
   private List<ServiceProcess> without(ServiceProcess gone) {

@@ -4,7 +4,9 @@
  */
 package io.github.election4j.examples;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.github.election4j.Election;
@@ -12,6 +14,7 @@ import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -127,6 +130,20 @@ class StandbyServiceTest {
     elect("c");
     assertRedirects("a", "c");
     assertRedirects("b", "c");
+  }
+
+  @Test
+  @DisplayName("A request cannot choose the host to which it is redirected")
+  void otherHost() throws Exception {
+    elect("a");
+    InetSocketAddress standby = servers.get("b").getAddress();
+    try (Socket socket = new Socket(standby.getAddress(), standby.getPort())) {
+      String request = "GET %2F@other.example HTTP/1.1\r\nHost: b\r\nConnection: close\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(US_ASCII));
+
+      String response = new String(socket.getInputStream().readAllBytes(), US_ASCII);
+      assertTrue(response.startsWith("HTTP/1.1 4"), response);
+    }
   }
 
   @Test
