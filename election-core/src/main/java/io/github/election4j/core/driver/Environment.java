@@ -4,19 +4,32 @@
  */
 package io.github.election4j.core.driver;
 
-import io.github.election4j.core.driver.peers.CampaignLimiter;
+import io.github.election4j.core.driver.peers.RequestLimiter;
 import io.github.election4j.core.driver.timeouts.DelayTracker;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
 import java.time.Duration;
 
-/** The services that all {@link GroupDriver}s of a process share. */
+/**
+ * The services that all {@link GroupDriver}s of a process share.
+ *
+ * @param questions limits the questions of {@link ServiceAddresses} to each leader
+ */
 public record Environment(
     Platform platform,
     Scheduler scheduler,
-    CampaignLimiter campaigns,
-    QuestionLimiter questions,
+    RequestLimiter campaigns,
+    RequestLimiter questions,
     DelayTracker delays) {
+
+  private static final int CAMPAIGNS_PER_PROCESSOR = 4;
+
+  /**
+   * A process with thousands of groups learns all their leaders at once. Without a limit it would
+   * start a worker for each question, and could exceed the 256 requests that a peer allows on a
+   * connection by default, which include votes and heartbeats.
+   */
+  static final int MAX_QUESTIONS = 16;
 
   /**
    * Creates an environment with a new scheduler. The caller must shut the scheduler down when the
@@ -35,8 +48,8 @@ public record Environment(
     return new Environment(
         platform,
         scheduler,
-        new CampaignLimiter(scheduler, platform.availableProcessors()),
-        new QuestionLimiter(),
+        new RequestLimiter(scheduler, CAMPAIGNS_PER_PROCESSOR * platform.availableProcessors()),
+        new RequestLimiter(scheduler, MAX_QUESTIONS),
         new DelayTracker(delayPeriod));
   }
 }

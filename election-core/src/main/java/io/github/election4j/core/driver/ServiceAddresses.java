@@ -9,11 +9,14 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Registration;
+import io.github.election4j.core.driver.context.SerialExecutor;
+import io.github.election4j.core.driver.peers.RequestLimiter;
 import io.github.election4j.core.work.WorkHost;
 import io.github.election4j.internal.address.ServiceAddress;
 import io.github.election4j.wire.Envelope;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -32,16 +35,22 @@ final class ServiceAddresses {
   private static final long FIRST_RETRY_NANOS = Duration.ofMillis(100).toNanos();
   private static final long MAX_RETRY_NANOS = Duration.ofSeconds(10).toNanos();
 
+  /** After this time a question that is still unanswered no longer delays other groups. */
+  private static final Duration PERMIT_EXPIRY = Duration.ofSeconds(1);
+
   private final Optional<String> own;
   private final WorkHost host;
-  private final QuestionLimiter limiter;
+  private final SerialExecutor executor;
+  private final RequestLimiter limiter;
 
   /** Written in the driver's executor, and read by any thread. */
   private volatile Optional<Inquiry> latest = Optional.empty();
 
-  ServiceAddresses(Optional<String> own, WorkHost host, QuestionLimiter limiter) {
+  ServiceAddresses(
+      Optional<String> own, WorkHost host, SerialExecutor executor, RequestLimiter limiter) {
     this.own = own;
     this.host = host;
+    this.executor = executor;
     this.limiter = limiter;
   }
 
@@ -73,13 +82,14 @@ final class ServiceAddresses {
   }
 
   /** The search for the address of one leader. */
-  private final class Inquiry implements QuestionLimiter.Question {
+  private final class Inquiry {
 
     private final Leader leader;
     private volatile Optional<String> address = Optional.empty();
-    private volatile boolean isCancelled;
 
     // The following fields are confined to the executor.
+    private final RequestLimiter.Permit permit = limiter.newPermit(executor, this::trySend);
+    private boolean isCancelled;
     private long retryNanos = FIRST_RETRY_NANOS;
     private Registration retry = () -> {};
 
@@ -91,22 +101,21 @@ final class ServiceAddresses {
       return address;
     }
 
+    /** If the transport address of the leader is unknown, a later {@link Leader} supplies it. */
     void begin() {
       if (leader.id().equals(host.members().self())) {
         address = own;
       } else if (!leader.address().isEmpty()) {
-        // If the member's address is not known yet, it arrives later in another Leader.
         ask();
       }
     }
 
     private void ask() {
-      limiter.submit(this);
+      permit.request(Set.of(leader.address()), /* preferred= */ false, PERMIT_EXPIRY);
     }
 
     /** Sends on a worker, because the transport may be the application's code. */
-    @Override
-    public boolean trySend() {
+    private boolean trySend() {
       if (isCancelled) {
         return false;
       }
@@ -122,7 +131,7 @@ final class ServiceAddresses {
               question -> host.exchange(Member.of(leader.id(), leader.address()), question))
           .whenComplete(
               (reply, failure) -> {
-                limiter.onEnded();
+                host.execute(permit::release);
                 if (failure == null) {
                   address = addressIn(reply);
                 } else {

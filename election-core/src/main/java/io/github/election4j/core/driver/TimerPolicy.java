@@ -20,7 +20,7 @@ import java.util.Optional;
  * Decides when the election's timer is passed to the state machine as {@code TimerFired}. The state
  * machine sets the deadline, but this class defers the input in two cases that the state machine
  * cannot see. Heartbeats that the transport repeats (<em>beats</em>) usually just postpone the
- * deadline, and pre-votes may still be waiting for a permit from the {@code CampaignLimiter}.
+ * deadline, and pre-votes may still be waiting for a permit from the {@code RequestLimiter}.
  *
  * <p>An input that comes too early or too late can cause a delay but cannot violate safety, because
  * the state machine and all readers compare the lease with the clock. Confined to the driver's

@@ -79,7 +79,7 @@
  *       PeerHandler.refused} turns a refused connection into {@code ProcessDead}. Without evidence,
  *       {@code ElectionTimer} fires after the election timeout.
  *   <li>{@code Campaign} asks for pre-votes. {@code CampaignQueue} holds the requests until {@code
- *       CampaignLimiter} grants a permit. The vote follows as above.
+ *       RequestLimiter} grants a permit. The vote follows as above.
  *   <li>The winner becomes active when the promises to the old leader have expired.
  * </ol>
  *

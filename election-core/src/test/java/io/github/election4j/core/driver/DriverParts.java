@@ -6,8 +6,8 @@ package io.github.election4j.core.driver;
 
 import io.github.election4j.core.driver.context.GroupListener;
 import io.github.election4j.core.driver.context.SerialExecutor;
-import io.github.election4j.core.driver.peers.CampaignLimiter;
 import io.github.election4j.core.driver.peers.HeartbeatRepeater;
+import io.github.election4j.core.driver.peers.RequestLimiter;
 import io.github.election4j.core.log.MemberLog;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -26,7 +26,7 @@ public final class DriverParts {
    * Takes all permits of a process, so that the pre-votes of its elections with these peers wait.
    */
   public static void occupyAllCampaigns(Environment environment, String... peerAddresses) {
-    CampaignLimiter limiter = environment.campaigns();
+    RequestLimiter limiter = environment.campaigns();
     for (int i = 0; i < limiter.maxPermits(); i++) {
       SerialExecutor executor =
           new SerialExecutor(environment.scheduler(), MemberLog.withoutMember());

@@ -221,7 +221,7 @@ class ServiceAddressesTest {
   @DisplayName(
       "The groups of a process share a limit on questions, and a closed group skips its turn")
   void manyGroups() {
-    int limit = QuestionLimiter.MAX_IN_FLIGHT;
+    int limit = Environment.MAX_QUESTIONS;
     List<GroupDriver> groups = new ArrayList<>();
     while (groups.size() < 3 * limit) {
       startFollowingB();
@@ -233,13 +233,29 @@ class ServiceAddressesTest {
     questions.getFirst().fail();
     for (int answered = 1; answered < questions.size(); answered++) {
       questions.get(answered).answer("https://b:8443");
-      pass(Duration.ofMillis(100));
+      pass(Duration.ofMillis(10));
       assertTrue(questions.size() - answered <= limit + 1);
     }
 
     assertEquals(groups.size() + 1, questions.size());
     groups.forEach(
         each -> assertEquals(Optional.of("https://b:8443"), each.leaderServiceAddress()));
+  }
+
+  @Test
+  @DisplayName("A silent leader delays only its own groups, and each of them only for a time")
+  void silentLeader() {
+    int groups = 2 * Environment.MAX_QUESTIONS;
+    for (int group = 0; group < groups; group++) {
+      startFollowingB();
+    }
+    start(Optional.of(OWN), LED);
+    follow("c", 1);
+    assertEquals("c", questions.getLast().to().id());
+
+    pass(Duration.ofSeconds(1));
+
+    assertEquals(groups + 1, questions.size());
   }
 
   @Test

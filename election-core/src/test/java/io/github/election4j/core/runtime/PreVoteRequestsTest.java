@@ -38,7 +38,7 @@ class PreVoteRequestsTest {
 
   @Test
   @DisplayName(
-      "A pre-vote that is still waiting for a CampaignLimiter permit does not delay heartbeats once"
+      "A pre-vote that is still waiting for a RequestLimiter permit does not delay heartbeats once"
           + " the member is elected")
   void electedMeanwhile() {
     try (HandDrivenGroup member = new HandDrivenGroup(new NonBlockingVoteStore.Volatile())) {

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Holds the requests that begin a campaign until the {@link CampaignLimiter} grants the election a
+ * Holds the requests that begin a campaign until the {@link RequestLimiter} grants the election a
  * permit. These requests are pre-votes and the {@code TimeoutNow} of a hand-over. Confined to the
  * driver's executor.
  */
@@ -26,7 +26,7 @@ public final class CampaignQueue {
 
   private final Supplier<Member> self;
   private final PeerDirectory peers;
-  private final CampaignLimiter.Permit permit;
+  private final RequestLimiter.Permit permit;
   private final Runnable onGranted;
 
   /** For each peer id, the action that sends the latest waiting request to that peer. */
@@ -38,7 +38,7 @@ public final class CampaignQueue {
   /** {@code onGranted} runs just before the waiting requests are sent. */
   public CampaignQueue(
       DriverContext context,
-      CampaignLimiter limiter,
+      RequestLimiter limiter,
       Supplier<Member> self,
       PeerDirectory peers,
       Runnable onGranted) {

@@ -23,7 +23,8 @@ final class SharedStore {
   private final Store.Loader loader;
 
   /**
-   * Fair, or a quick first user could close the store before those who have waited for the load.
+   * The lock is fair. Otherwise a quick first user could close the store before the waiting users
+   * get it.
    */
   private final Lock lock = new ReentrantLock(true);
 

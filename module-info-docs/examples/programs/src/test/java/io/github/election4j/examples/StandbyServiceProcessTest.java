@@ -139,7 +139,8 @@ class StandbyServiceProcessTest {
   }
 
   /**
-   * A request can load and close a store before the task has begun, so only this count is fixed.
+   * A request can load and close a store before the task has begun, so the number of loads varies,
+   * but the number of open stores does not.
    */
   private static long openStores(ServiceProcess process) {
     return process.count("loaded") - process.count("closed");

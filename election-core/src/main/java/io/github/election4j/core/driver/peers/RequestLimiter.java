@@ -20,16 +20,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Limits how many elections of a process campaign at a time. If hundreds campaigned at once, their
- * requests would queue for seconds and delay the heartbeats of the other elections. The limiter
- * only delays requests, so safety does not depend on it.
+ * Limits how many elections of a process send one kind of request at a time. If hundreds campaigned
+ * at once, their requests would queue for seconds and delay the heartbeats of the other elections.
+ * A second instance limits the questions for service addresses. The limiter only delays requests,
+ * so safety does not depend on it.
  *
  * <p>The limit applies to each set of peer addresses separately, so elections that are waiting for
  * unresponsive peers do not delay elections that have other peers.
  */
-public final class CampaignLimiter {
-
-  private static final int PERMITS_PER_PROCESSOR = 4;
+public final class RequestLimiter {
 
   /** The order in which permits are granted. Within a priority, the oldest request is first. */
   private enum Priority {
@@ -39,7 +38,7 @@ public final class CampaignLimiter {
      */
     PREFERRED,
     OTHER,
-    /** The election has already had a permit, but did not elect a leader. */
+    /** The election has already had a permit, but did not elect a leader or get its answer. */
     RETRY
   }
 
@@ -81,9 +80,9 @@ public final class CampaignLimiter {
   private final Map<Set<String>, Lane> lanes = new HashMap<>();
   private long requests;
 
-  public CampaignLimiter(Scheduler scheduler, int processors) {
+  public RequestLimiter(Scheduler scheduler, int maxPermits) {
     this.scheduler = scheduler;
-    maxPermits = PERMITS_PER_PROCESSOR * processors;
+    this.maxPermits = maxPermits;
     executor = new SerialExecutor(scheduler, MemberLog.withoutMember());
   }
 
@@ -137,7 +136,7 @@ public final class CampaignLimiter {
     }
   }
 
-  /** One election's permission to campaign. Confined to the executor of that election. */
+  /** One election's permission to send. Confined to the executor of that election. */
   public final class Permit {
 
     private final SerialExecutor electionExecutor;
@@ -189,8 +188,8 @@ public final class CampaignLimiter {
       release();
     }
 
-    void release() {
-      latest.ifPresent(CampaignLimiter.this::release);
+    public void release() {
+      latest.ifPresent(RequestLimiter.this::release);
     }
   }
 }

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.core.driver.Environment;
 import io.github.election4j.core.driver.context.SerialExecutor;
-import io.github.election4j.core.driver.peers.CampaignLimiter.Permit;
+import io.github.election4j.core.driver.peers.RequestLimiter.Permit;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.platform.ManualPlatform;
 import java.time.Duration;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The limit on concurrent campaigns in a process")
-class CampaignLimiterTest {
+class RequestLimiterTest {
 
   private static final Set<String> PEERS = Set.of("b:1", "c:1");
   private static final Duration EXPIRY = Duration.ofSeconds(4);
@@ -55,7 +55,7 @@ class CampaignLimiterTest {
 
   @Test
   @DisplayName(
-      "A campaign that requested a permit from CampaignLimiter several times sends its pre-votes"
+      "A campaign that requested a permit from RequestLimiter several times sends its pre-votes"
           + " only once")
   void permits() {
     List<Permit> permits = requested(maxPermits + 1);
@@ -87,7 +87,7 @@ class CampaignLimiterTest {
 
   @Test
   @DisplayName(
-      "Releasing one CampaignLimiter permit runs 20,000 queued campaigns in sequence if each"
+      "Releasing one RequestLimiter permit runs 20,000 queued campaigns in sequence if each"
           + " campaign finishes immediately")
   void endAtOnce() {
     List<Permit> first = requested(maxPermits);
@@ -100,7 +100,7 @@ class CampaignLimiterTest {
 
   @Test
   @DisplayName(
-      "A CampaignLimiter permit expires if no reply arrives in time, and releasing the expired"
+      "A RequestLimiter permit expires if no reply arrives in time, and releasing the expired"
           + " permit has no effect")
   void expire() {
     List<Permit> hanging = requested(maxPermits);
@@ -114,7 +114,7 @@ class CampaignLimiterTest {
 
   @Test
   @DisplayName(
-      "CampaignLimiter serves groups that prefer this member as leader first, then other first"
+      "RequestLimiter serves groups that prefer this member as leader first, then other first"
           + " attempts, and finally retries")
   void order() {
     List<String> order = new ArrayList<>();
@@ -136,7 +136,7 @@ class CampaignLimiterTest {
 
   @Test
   @DisplayName(
-      "A campaign releases its CampaignLimiter permit immediately if there are no pre-vote requests"
+      "A campaign releases its RequestLimiter permit immediately if there are no pre-vote requests"
           + " left to send")
   void nothingToSend() {
     Permit permit = newPermit(() -> false);
@@ -146,7 +146,7 @@ class CampaignLimiterTest {
 
   @Test
   @DisplayName(
-      "CampaignLimiter does not make a campaign wait behind campaigns that contact different peers,"
+      "RequestLimiter does not make a campaign wait behind campaigns that contact different peers,"
           + " because those peers may hang")
   void otherPeers() {
     requested(10 * maxPermits);
