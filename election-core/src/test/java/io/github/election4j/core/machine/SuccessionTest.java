@@ -67,6 +67,22 @@ class SuccessionTest {
   }
 
   @Test
+  @DisplayName("A voter's promise to another member means that there may have been a first leader")
+  void voterOfFirstLeader() {
+    assertEquals(Predecessor.NONE, afterVoteWithPromiseOf(0));
+    assertEquals(Predecessor.UNKNOWN, afterVoteWithPromiseOf(1));
+  }
+
+  private static Predecessor afterVoteWithPromiseOf(long remainingNanos) {
+    MachineDriver a = founder().untilPreCandidate();
+    a.grantPreVote("b");
+    a.grantPreVote("c");
+    a.grantVote("b", remainingNanos);
+    a.untilActive("b");
+    return predecessorOf(a);
+  }
+
+  @Test
   @DisplayName("The predecessor is unknown after a failover, and after a restart")
   void failover() {
     assertEquals(Predecessor.UNKNOWN, afterElection(MachineDriver.following(1, "a", "b", "c")));
