@@ -16,7 +16,8 @@ public interface SupervisingMember extends Election {
 
   /**
    * Returns how much of {@link ElectionPlan.Work#failoverWait} is left for the current leadership.
-   * The result is zero after a completed hand-over, and for the first leader of persistent members.
+   * The result is zero after a completed hand-over, and for a first leader of persistent members
+   * that had no rival.
    */
   Duration failoverWaitLeft();
 

@@ -22,7 +22,7 @@ import java.util.Set;
  * that wrongly skips its wait would run its program beside that of an earlier leader.
  *
  * <p>One case is excused. If the first leader fails before its configuration has reached a quorum,
- * a process that has neither voted for it nor heard from it cannot know of that leader.
+ * a process that has neither voted for it nor heard from it is not required to know of that leader.
  */
 public final class Predecessors {
 
