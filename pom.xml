@@ -59,9 +59,7 @@
     <!-- The version of all modules. A release overrides it with -Drevision (see CONTRIBUTING.md). -->
     <revision>0.1.0-SNAPSHOT</revision>
 
-    <maven.compiler.release>21</maven.compiler.release>
-    <!-- The JDK versions that may compile and test the code. CI overrides the range to select a specific JDK. -->
-    <toolchain.jdk.version>[21,)</toolchain.jdk.version>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- A fixed timestamp makes the jars of two builds byte-identical. -->
@@ -72,8 +70,6 @@
       pays off, so the options disable that compiler.
     -->
     <quick.jvm>-XX:VMOptionsFile=${maven.multiModuleProjectDirectory}/.mvn/quick.options</quick.jvm>
-    <!-- The execution "prepare-tools" writes into this folder. -->
-    <build.tools>${maven.multiModuleProjectDirectory}/target/tools</build.tools>
     <quiet.log>-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/logging.properties</quiet.log>
     <tests.jvm>"${quick.jvm}" "${quiet.log}"</tests.jvm>
     <argLine>${tests.jvm}</argLine>
@@ -265,14 +261,9 @@
           <configuration>
             <failOnWarning>true</failOnWarning>
             <showWarnings>true</showWarnings>
-            <fork>true</fork>
             <compilerArgs>
               <!-- The "path" warning is disabled because the module module-info-docs has no main classes. -->
               <arg>-Xlint:all,-path</arg>
-              <arg>-J${quick.jvm}</arg>
-              <!-- The JVM ignores an archive that is missing or does not fit, and must not log that as a warning. -->
-              <arg>-J-XX:SharedArchiveFile=${build.tools}/javac.jsa</arg>
-              <arg>-J-Xlog:disable</arg>
               <!--
                 Compile string concatenation without invokedynamic. Otherwise each concatenation is linked when it first
                 runs, which can slow down a failover.
@@ -401,34 +392,50 @@
         </configuration>
       </plugin>
 
-      <!-- Selects an installed JDK for compiling and testing, so that Maven itself may run on JDK 17. -->
+      <!--
+        Fails the build if a module has a third-party dependency outside the test scope. This plugin comes first, so that
+        its message on an old Maven or JDK precedes other errors. The script "election" repeats each "Missing:" message.
+      -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.7.0</version>
         <executions>
           <execution>
-            <!-- The id is worded as advice, because Maven prints it when no suitable JDK is found. -->
-            <id>needs a JDK of 21 or newer: install one</id>
+            <id>rules</id>
             <phase>validate</phase>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <!--
-                Select a toolchain even if Maven itself runs on a suitable JDK. Otherwise tools such as jar are taken
-                from the PATH, and may belong to a different JDK.
-              -->
-              <useJdk>Never</useJdk>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Missing: Maven 3.10 or newer. This is Maven ${maven.version}; put a newer mvn first on the PATH.</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>25</version>
+                  <message>Missing: a JDK of 25 or newer. Maven runs on JDK ${java.version}; set JAVA_HOME to a newer one.</message>
+                </requireJavaVersion>
+                <bannedDependencies>
+                  <excludes>
+                    <exclude>*:*:*:*:compile</exclude>
+                    <exclude>*:*:*:*:runtime</exclude>
+                    <exclude>*:*:*:*:provided</exclude>
+                    <exclude>*:*:*:*:system</exclude>
+                  </excludes>
+                  <includes>
+                    <include>io.github.election4j:*</include>
+                  </includes>
+                  <message>The library has no dependencies: only the scope test may name another group.</message>
+                </bannedDependencies>
+              </rules>
             </configuration>
           </execution>
         </executions>
       </plugin>
 
-      <!--
-        Downloads google-java-format, which the next plugin runs on all Java files. The formatter runs on the toolchain
-        JDK, not on the JDK that runs Maven.
-      -->
+      <!-- Downloads google-java-format, which the next plugin runs on all Java files. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -469,7 +476,7 @@
             </goals>
             <configuration>
               <skip>${format.skip}</skip>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>${quick.jvm}</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
@@ -483,69 +490,6 @@
                 <argument>${format.goal}</argument>
                 <argument>.</argument>
               </arguments>
-            </configuration>
-          </execution>
-          <!--
-            Compiles AddDescriptor once for all modules, and archives the classes that javac has loaded. The archive
-            saves each of the following 25 compilations a second.
-          -->
-          <execution>
-            <id>prepare-tools</id>
-            <phase>initialize</phase>
-            <inherited>false</inherited>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>javac</executable>
-              <arguments>
-                <argument>-J${quick.jvm}</argument>
-                <argument>-J-XX:ArchiveClassesAtExit=${build.tools}/javac.jsa</argument>
-                <argument>-J-Xlog:disable</argument>
-                <argument>-Xlint:all</argument>
-                <argument>--release=${maven.compiler.release}</argument>
-                <argument>-d</argument>
-                <argument>${build.tools}</argument>
-                <argument>.mvn/AddDescriptor.java</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-
-      <!-- Fails the build if a module has a third-party dependency outside the test scope. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
-        <executions>
-          <execution>
-            <id>rules</id>
-            <phase>validate</phase>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <requireMavenVersion>
-                  <version>3.8</version>
-                </requireMavenVersion>
-                <requireJavaVersion>
-                  <version>17</version>
-                </requireJavaVersion>
-                <bannedDependencies>
-                  <excludes>
-                    <exclude>*:*:*:*:compile</exclude>
-                    <exclude>*:*:*:*:runtime</exclude>
-                    <exclude>*:*:*:*:provided</exclude>
-                    <exclude>*:*:*:*:system</exclude>
-                  </excludes>
-                  <includes>
-                    <include>io.github.election4j:*</include>
-                  </includes>
-                  <message>The library has no dependencies: only the scope test may name another group.</message>
-                </bannedDependencies>
-              </rules>
             </configuration>
           </execution>
         </executions>
@@ -643,17 +587,7 @@
                 </path>
               </annotationProcessorPaths>
               <compilerArgs combine.children="append">
-                <!-- Error Prone runs inside javac, and needs these options and access to the internals of javac. -->
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                <!-- Error Prone needs these options, and the access to javac that .mvn/jvm.config grants. -->
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
@@ -690,8 +624,6 @@
     <!--
       Builds everything that a release needs in addition to the jars, but uploads nothing: "deploy" writes to
       target/staging. The script .ci/stage runs this profile, and then tests the staged artifacts with an application.
-      Maven itself must run on JDK 21 or newer, because the javadoc plugin reads the module descriptors with the JDK
-      that runs Maven.
     -->
     <profile>
       <id>release</id>
@@ -709,31 +641,6 @@
         <staging>${maven.multiModuleProjectDirectory}/target/staging</staging>
         <altDeploymentRepository>staging::file://${staging}</altDeploymentRepository>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>release-jdk</id>
-                <phase>validate</phase>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <requireJavaVersion>
-                      <version>21</version>
-                      <message>Run Maven on JDK 21 or newer for a release: its javadoc plugin reads module descriptors.</message>
-                    </requireJavaVersion>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
 
     <!--
@@ -794,7 +701,7 @@
                 </goals>
                 <configuration>
                   <skip>${fuzzing.skip}</skip>
-                  <executable>java</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <classpathScope>test</classpathScope>
                   <!-- The fuzzer writes the inputs that cause failures to this directory. -->
                   <workingDirectory>${project.build.directory}/fuzzing</workingDirectory>
@@ -850,47 +757,10 @@
               </execution>
             </executions>
           </plugin>
-          <!--
-            If a jar contains module-info.class, the jar plugin runs the jar tool of the JDK that runs Maven, and the
-            tool of JDK 17 rejects a descriptor compiled for release 21. The jar is therefore built without
-            module-info.class, and the execution "add-module-descriptor" adds that file with the toolchain JDK.
-          -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-jar</id>
-                <configuration>
-                  <excludes>
-                    <exclude>module-info.class</exclude>
-                  </excludes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
-              <execution>
-                <id>add-module-descriptor</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>java</executable>
-                  <arguments>
-                    <argument>${quick.jvm}</argument>
-                    <argument>--class-path=${build.tools}</argument>
-                    <argument>AddDescriptor</argument>
-                    <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
-                    <argument>${project.build.outputDirectory}</argument>
-                    <argument>${project.build.outputTimestamp}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
               <execution>
                 <id>add-licence-to-documentation</id>
                 <phase>${release.last.phase}</phase>
@@ -898,7 +768,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>jar</executable>
+                  <executable>${java.home}/bin/jar</executable>
                   <arguments>
                     <argument>--update</argument>
                     <argument>--file=${project.build.directory}/${project.build.finalName}-javadoc.jar</argument>
@@ -914,10 +784,6 @@
               </execution>
             </executions>
           </plugin>
-          <!--
-            This plugin must come after the execution "add-module-descriptor", because the Javadoc of other modules
-            reads the module descriptor from the jar.
-          -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>

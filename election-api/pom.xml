@@ -133,7 +133,7 @@
     </profile>
     <!--
       mvn -Pmutation -pl election-api -am verify runs the mutation tests of the package wire.
-      Maven itself must run on JDK 21 or newer. The tests detect 90.7% of 540 mutations.
+      The tests detect 90.7% of 540 mutations.
     -->
     <profile>
       <id>mutation</id>

@@ -61,7 +61,7 @@
             </goals>
             <configuration>
               <skip>${image.skip}</skip>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>${quick.jvm}</argument>
                 <argument>src/image/Image.java</argument>
@@ -85,7 +85,7 @@
             </goals>
             <configuration>
               <skip>${cache.skip}</skip>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>${quick.jvm}</argument>
                 <argument>src/image/AheadOfTime.java</argument>

@@ -72,7 +72,7 @@
     <!--
       mvn -Pmutation -pl election-core -am verify runs the mutation tests of core.machine, of core.records with
       core.schedule, and of the api's package wire.
-      Maven itself must run on JDK 21 or newer. The run takes about half an hour on two busy cores.
+      The run takes about half an hour on two busy cores.
       The tests of core.machine detect 90.1% of 2,665 mutations.
     -->
     <profile>

@@ -179,7 +179,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>javadoc</executable>
+                  <executable>${java.home}/bin/javadoc</executable>
                   <arguments>
                     <argument>-J${quick.jvm}</argument>
                     <argument>-d</argument>

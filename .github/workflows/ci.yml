@@ -1,4 +1,4 @@
-# Runs the parts of `.ci/run` side by side, and its tests on the oldest and the newest supported JDK.
+# Runs the parts of `.ci/run` side by side.
 # That script needs Linux, so Windows and macOS test the library and run the demo. Their jobs start only by hand.
 name: ci
 
@@ -17,17 +17,13 @@ concurrency:
 
 jobs:
   verify:
-    name: ${{ matrix.part }}, JDK ${{ matrix.jdk }}
+    name: ${{ matrix.part }}
     runs-on: ubuntu-24.04
     timeout-minutes: 40
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - {part: tests, jdk: 21}
-          - {part: tests, jdk: 25}
-          - {part: faults, jdk: 25}
-          - {part: packaging, jdk: 25}
+        part: [tests, faults, packaging]
     steps:
       # Actions are pinned by commit: a tag may be moved.
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
@@ -38,8 +34,9 @@ jobs:
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with:
           distribution: temurin
-          java-version: ${{ matrix.jdk }}
+          java-version: 25
           cache: maven
+      - uses: ./.github/actions/maven
       # .ci/run installs packages only as root. Some distributions have promtool in the package prometheus.
       - name: Install PostgreSQL, GnuPG and promtool
         if: matrix.part == 'packaging'
@@ -48,22 +45,20 @@ jobs:
           sudo apt-get install -y -qq --no-install-recommends postgresql gnupg
           sudo apt-get install -y -qq --no-install-recommends promtool ||
             sudo apt-get install -y -qq --no-install-recommends prometheus
-      # A runner has other JDKs, too.
-      - run: .ci/run ${{ matrix.part }} -Dtoolchain.jdk.version='[${{ matrix.jdk }},${{ matrix.jdk }}.9999)'
+      - run: .ci/run ${{ matrix.part }}
 
   other-systems:
     if: github.event_name == 'workflow_dispatch'
-    name: ${{ matrix.os }}, JDK ${{ matrix.jdk }}
+    name: ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
         os: [windows-2025, macos-15]
-        jdk: [21, 25]
     env:
-      # Maven 3.9 adds these to every call, also to the one in ./election.
-      MAVEN_ARGS: -B -ntp -Dtoolchain.jdk.version=[${{ matrix.jdk }},${{ matrix.jdk }}.9999]
+      # Maven adds these to every call, also to the one in ./election.
+      MAVEN_ARGS: -B -ntp
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
@@ -71,8 +66,9 @@ jobs:
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with:
           distribution: temurin
-          java-version: ${{ matrix.jdk }}
+          java-version: 25
           cache: maven
+      - uses: ./.github/actions/maven
       - name: Build the command and run the demo
         run: ./election demo --timing wide
       - name: Test the library

@@ -67,7 +67,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>${quick.jvm}</argument>
                 <argument>Summary.java</argument>

@@ -12,7 +12,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 BENCHMARKS = os.path.dirname(HERE)
 CHECKOUT = os.path.dirname(BENCHMARKS)
 MADE = os.path.join(BENCHMARKS, 'target')
-OLDEST_JDK = 21
+OLDEST_JDK = 25
 
 
 def jdk():

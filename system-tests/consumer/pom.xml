@@ -13,7 +13,7 @@
   </description>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The script "run" gives the unpacked bundle, its version, and the folder in which it was made. -->
     <staging></staging>

@@ -17,7 +17,7 @@
   <description>One service, with a profile for each library. It is not a module of the build: system-tests/shedlock/run builds it.</description>
 
   <properties>
-    <java.version>21</java.version>
+    <java.version>25</java.version>
     <shedlock.version>7.10.0</shedlock.version>
   </properties>
 

@@ -17,7 +17,7 @@
   <description>Tests the starter in a web service with Actuator. It is not a module of the build: system-tests/spring-service/run runs it.</description>
 
   <properties>
-    <java.version>21</java.version>
+    <java.version>25</java.version>
     <!-- LifecycleTest mostly waits, for over a minute. It starts first, and the other classes run beside it in the second fork. -->
     <forkCount>2</forkCount>
     <surefire.runOrder>alphabetical</surefire.runOrder>

@@ -35,9 +35,6 @@ import java.util.stream.Stream;
  */
 final class AheadOfTime {
 
-  /** The first JDK release whose caches contain lambdas and can be created in a single run. */
-  private static final int FIRST_RELEASE = 25;
-
   private static final long TIMEOUT_SECONDS = 60;
 
   /** The maximum number of attempts at a hand-over. Each attempt starts a process. */
@@ -70,10 +67,6 @@ final class AheadOfTime {
     }
     Path image = Path.of(args[0]);
     Path folder = Path.of(args[2]).toAbsolutePath();
-    if (Runtime.version().feature() < FIRST_RELEASE) {
-      System.out.println("No class cache was created: that needs JDK 25 or newer.");
-      return;
-    }
     new AheadOfTime(image, args[1], false).make(folder, "operator.aot", AheadOfTime::recordStatus);
     new AheadOfTime(image, args[1], false).make(folder, "election.aot", AheadOfTime::recordMember);
     new AheadOfTime(image, args[1], true).make(folder, "tls.aot", AheadOfTime::recordMember);

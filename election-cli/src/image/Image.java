@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Links the runtime image of the command, which contains only java.base, the given modules and a
- * launcher. The build runs this class as a source file, on the JDK of the toolchain.
+ * launcher. The build runs this class as a source file.
  */
 final class Image {
 
@@ -194,9 +194,6 @@ final class Image {
   /** Only another JDK's tools and {@code -Xshare:dump} read these; they take 190 KiB. */
   private static final List<String> FILES_FOR_TOOLS = List.of("lib/jrt-fs.jar", "lib/classlist");
 
-  /** The first JDK release whose java.base supports elliptic curves, which TLS usually needs. */
-  private static final int CURVES_IN_BASE = 22;
-
   private Image() {}
 
   public static void main(String[] args) throws Exception {
@@ -326,11 +323,7 @@ final class Image {
   private static void link(
       Path image, List<String> roots, List<String> jars, String options, String stripOption) {
     // jlink does not resolve services, so each provider must be listed as a root module.
-    List<String> modules =
-        new ArrayList<>(roots.stream().map(root -> root.replaceFirst("/.*", "")).toList());
-    if (Runtime.version().feature() < CURVES_IN_BASE) {
-      modules.add("jdk.crypto.ec");
-    }
+    List<String> modules = roots.stream().map(root -> root.replaceFirst("/.*", "")).toList();
     ToolProvider jlink = ToolProvider.findFirst("jlink").orElseThrow();
     StringWriter output = new StringWriter();
     PrintWriter printer = new PrintWriter(output);

@@ -2,7 +2,7 @@
 # of this repository in `election4j`. The command needs glibc and a shell. It contains the Java runtime of the machine that
 # builds it, so it is built in a container: a build from macOS or Windows would not run here.
 # The member listens on all addresses, so it needs TLS (ELECTION_TLS_CERT, as in the Compose files) or ELECTION_TRUSTED_NETWORK=true.
-FROM maven:3-eclipse-temurin-21 AS build
+FROM maven:3-eclipse-temurin-25 AS build
 COPY election4j /election4j
 RUN cd /election4j && mvn -q -B -DskipTests -pl election-cli -am clean package
 

@@ -1,5 +1,4 @@
 # On the class path the library needs only java.base (about 60 MiB uncompressed).
-# On JDK 21, TLS and the list of pods can also need jdk.crypto.ec: see reference/packaging.md.
 set -eu
 
 jlink --add-modules java.base --exclude-files='glob:**.debuginfo' --output runtime

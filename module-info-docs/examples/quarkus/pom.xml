@@ -10,7 +10,7 @@
   <description>The Quarkus recipe of the manual. It is not a module of the build: .ci/quarkus runs it.</description>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <quarkus.analytics.disabled>true</quarkus.analytics.disabled>
     <quarkus.version>3.33.2</quarkus.version>

@@ -17,7 +17,7 @@
   <description>A Spring Boot service whose jobs run on one of its replicas. Copy this folder to begin your own.</description>
 
   <properties>
-    <java.version>21</java.version>
+    <java.version>25</java.version>
   </properties>
 
   <dependencies>

@@ -17,7 +17,7 @@
   <description>A transport on a route of a Spring MVC service. Copy src/main into your service.</description>
 
   <properties>
-    <java.version>21</java.version>
+    <java.version>25</java.version>
   </properties>
 
   <dependencies>

@@ -7,8 +7,7 @@
  * Lists the pods of replicas by asking the Kubernetes API server, for a replica list of the form
  * {@code kubernetes:SELECTOR:PORT}. It is enough to put this module on the module path or class
  * path. The pod's service account must be allowed to list the pods of its namespace. The module
- * writes nothing to the API server. On JDK 21, an image that is linked with {@code jlink} also
- * needs the module {@code jdk.crypto.ec}.
+ * writes nothing to the API server.
  *
  * <p>The address of the API server is taken from the environment variables {@code
  * KUBERNETES_SERVICE_HOST} and {@code KUBERNETES_SERVICE_PORT}. The files {@code token} and {@code

@@ -85,7 +85,7 @@ class ComposeProcessTest {
     Files.writeString(source, Manual.block("guide/getting-started.md", "public class Report {"));
     run(new ProcessBuilder(TOOLS.resolve("javac").toString(), "-cp", classPath, "" + source));
 
-    List<String> words = readService(Manual.block("guide/platforms.md", "eclipse-temurin:21-jre"));
+    List<String> words = readService(Manual.block("guide/platforms.md", "eclipse-temurin:25-jre"));
     // Use the JDK's java launcher. The jlink image has a short DNS cache time by default, which
     // would hide a missing option in the Compose file.
     words.set(0, TOOLS.resolve("java").toString());

@@ -71,11 +71,13 @@ class ImageBuildProcessTest {
   }
 
   @Test
-  @DisplayName("./election asks for a JDK only if Maven has found none")
+  @DisplayName("./election asks for a JDK only if Maven has found none, or one that is too old")
   void withoutJdk() throws Exception {
-    String last = lastLineAfterMavenPrints("[ERROR] Cannot find matching toolchain definitions\n");
+    String tooOld = "Missing: a JDK of 25 or newer. Maven runs on JDK 17.0.2";
+    String none = lastLineAfterMavenPrints("The JAVA_HOME environment variable is not defined\n");
 
-    assertTrue(last.startsWith("Missing: a JDK of 21 or newer"), last);
+    assertTrue(none.startsWith("Missing: a JDK of 25 or newer"), none);
+    assertEquals(tooOld, lastLineAfterMavenPrints("[ERROR] " + tooOld + "\n"));
     assertEquals("exit status 1", lastLineAfterMavenPrints("[ERROR] COMPILATION ERROR\n"));
   }
 

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
@@ -51,19 +50,13 @@ class ImageProcessTest {
               .map(line -> line.replaceFirst("@.*", ""))
               .collect(Collectors.toSet());
       Set<String> expected =
-          new HashSet<>(
-              Set.of(
-                  "java.base",
-                  "io.github.election4j",
-                  "io.github.election4j.cli",
-                  "io.github.election4j.core",
-                  "io.github.election4j.kubernetes",
-                  "io.github.election4j.transport.socket"));
-      if (Runtime.version().feature() < 22) {
-        // This module provides the elliptic-curve cryptography that most TLS setups use. Since JDK
-        // 22, that code is part of java.base.
-        expected.add("jdk.crypto.ec");
-      }
+          Set.of(
+              "java.base",
+              "io.github.election4j",
+              "io.github.election4j.cli",
+              "io.github.election4j.core",
+              "io.github.election4j.kubernetes",
+              "io.github.election4j.transport.socket");
       assertEquals(expected, modules);
     }
   }
@@ -98,18 +91,14 @@ class ImageProcessTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"election.aot", "operator.aot", "tls.aot"})
-  @DisplayName(
-      "A jlink image built with Java 25 or later includes ahead-of-time caches that the JVM"
-          + " can load")
+  @DisplayName("The image has ahead-of-time caches that the JVM can load")
   void hasACache(String name) throws Exception {
     Path cache = ElectionImage.image().resolveSibling(name);
-    assertEquals(Runtime.version().feature() >= 25, Files.isReadable(cache));
+    assertTrue(Files.isReadable(cache), cache::toString);
     List<String> words = new ArrayList<>();
     words.add(ElectionImage.image().resolve("bin/java").toString());
-    if (Files.isReadable(cache)) {
-      // In this mode, the JVM exits if it cannot use the cache.
-      words.addAll(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + cache));
-    }
+    // In this mode, the JVM exits if it cannot use the cache.
+    words.addAll(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + cache));
     words.addAll(
         List.of("--module", "io.github.election4j.cli/io.github.election4j.cli.Main", "--version"));
     ProcessBuilder builder = new ProcessBuilder(words);

@@ -41,7 +41,7 @@ class LoggingProcessTest {
             }
             """);
     String javac = Path.of(System.getProperty("java.home"), "bin", "javac").toString();
-    assertEquals(0, run(javac, "--release", "21", source.toString()).status());
+    assertEquals(0, run(javac, "--release", "25", source.toString()).status());
 
     String java = ElectionImage.image().resolve("bin/java").toString();
     ElectionImage.Result result =

@@ -139,10 +139,8 @@ class RecipesTest {
     ModulesTest.jar(folder.resolve("lib/election-cli.jar"), "election-cli");
     ModulesTest.jar(folder.resolve("lib/udp.jar"), "module-info-docs/examples/transport-udp");
     assertEquals(printed, run("sh with-command.sh"));
-    // Earlier releases of Java have no such cache. The recipe's last line checks its contents.
-    if (Runtime.version().feature() >= 25) {
-      run("sh faster-failover.sh");
-    }
+    // The recipe's last line checks the contents of the cache.
+    run("sh faster-failover.sh");
   }
 
   /** The files below a folder of the examples whose names end so. */

@@ -51,17 +51,8 @@ class TidyTest {
        */
       """;
 
-  /**
-   * What the library does not call. The wall clock times nothing. Before JDK 23 the generators that
-   * are chosen by name are in a module that smaller runtimes lack.
-   */
-  private static final Set<String> NOT_IN_MAIN =
-      Set.of(
-          "System.currentTimeMillis",
-          "RandomGenerator.getDefault",
-          "RandomGenerator.of",
-          "RandomGeneratorFactory.getDefault",
-          "RandomGeneratorFactory.of");
+  /** What the library does not call. The wall clock times nothing. */
+  private static final Set<String> NOT_IN_MAIN = Set.of("System.currentTimeMillis");
 
   private static final Path SYSTEM_TESTS = Project.ROOT.resolve("system-tests");
 

@@ -6,6 +6,7 @@ package io.github.election4j.cli.console;
 
 import io.github.election4j.wire.PlainText;
 import java.io.ByteArrayOutputStream;
+import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -68,13 +69,13 @@ public final class Terminal {
   }
 
   /** Returns whether standard output is a terminal on which a page can be redrawn in place. */
-  // Since Java 22, the default console may exist even without a terminal, so this method selects
-  // the console implementation in java.base.
-  @SuppressWarnings("SystemConsoleNull")
   public boolean canRedraw() {
     String kind = System.getenv().getOrDefault("TERM", "");
-    System.setProperty("jdk.console", "java.base");
-    return ofProcess && !kind.isEmpty() && !kind.equals("dumb") && System.console() != null;
+    if (!ofProcess || kind.isEmpty() || kind.equals("dumb")) {
+      return false;
+    }
+    Console console = System.console();
+    return console != null && console.isTerminal();
   }
 
   public void redraw(List<String> lines) {

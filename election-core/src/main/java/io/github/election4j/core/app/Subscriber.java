@@ -93,7 +93,7 @@ final class Subscriber {
         Thread.interrupted();
         LockSupport.park(this);
       } catch (OutOfMemoryError noMemory) {
-        // On JDK 21 a virtual thread needs memory to park. The subscription must outlast that.
+        // A virtual thread may need memory to park. The subscription must outlast that.
       }
     }
     waiting = false;

@@ -105,7 +105,6 @@ public final class SystemPlatform implements Platform {
     return virtual ? Thread.ofVirtual().name(name) : Thread.ofPlatform().daemon().name(name);
   }
 
-  /** Not {@code RandomGenerator.getDefault}: before JDK 23 small images lack its module. */
   @Override
   public RandomGenerator newRandom() {
     return new SplittableRandom();

@@ -107,7 +107,7 @@ public final class FileVoteStore implements NonBlockingVoteStore {
 
   private static boolean hasVoteFile(Path directory) {
     Path absolute = directory.toAbsolutePath().normalize();
-    // JDK 21 does not report a path below a file as missing.
+    // Files.notExists need not report a path below a file as missing.
     return !Files.isRegularFile(absolute)
         && !Files.notExists(absolute.resolve(StateDirectory.VOTES));
   }

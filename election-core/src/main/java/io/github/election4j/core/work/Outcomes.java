@@ -159,8 +159,8 @@ final class Outcomes {
     String form =
         starved
             ? "%s: the virtual thread for its run of %s has not begun after %d s. Other virtual"
-                + " threads probably occupy all carrier threads, for example by computing, or"
-                + " before JDK 24 by waiting inside synchronized. Set platform-threads."
+                + " threads probably occupy all carrier threads, for example by computing."
+                + " Set platform-threads."
             : "%s: its run of %s has taken %d s, which is longer than its period. The job does not"
                 + " run again until this run ends, so give its blocking calls a timeout.";
     String text = form.formatted(topic, run.scheduledTime(), taken.toSeconds());

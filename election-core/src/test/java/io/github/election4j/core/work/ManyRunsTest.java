@@ -41,7 +41,7 @@ class ManyRunsTest {
   private final CountDownLatch finish = new CountDownLatch(1);
 
   /**
-   * Releases the close of a {@link HangingChannel}. JDK 21 does not resume a task's virtual thread
+   * Releases the close of a {@link HangingChannel}. The JDK may not resume a task's virtual thread
    * while an interrupt closes the task's channel, so the task and the close would deadlock if both
    * waited on {@code finish}.
    */

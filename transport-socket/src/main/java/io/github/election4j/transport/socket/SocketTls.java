@@ -52,8 +52,7 @@ import javax.net.ssl.SSLContext;
  * <p>The wildcard counts only as the whole id: there is none for groups, for parts of ids, or in
  * DNS names. A process with several groups needs a URI for each group, unless it uses DNS names.
  * The JDK refuses certificates above 32 KiB, which is about 1,300 short names, unless {@code
- * jdk.tls.maxHandshakeMessageSize} allows more. With an {@link SSLContext} on JDK 21, that limit
- * covers the certificates of both sides together. If an authority has issued a member's certificate
+ * jdk.tls.maxHandshakeMessageSize} allows more. If an authority has issued a member's certificate
  * with an extended key usage, that usage must allow both {@code serverAuth} and {@code clientAuth},
  * or the member does not start. Pinned and self-signed certificates may have any usage.
  *

@@ -110,7 +110,7 @@ class TlsTest {
     assertEquals(List.of(), b.lines);
   }
 
-  /** JDK 21 would put both certificates into a session ticket, which would then be too large. */
+  /** A session ticket with both certificates would be too large. */
   @Test
   @DisplayName("Members can call each other with a certificate that names 1,300 groups")
   void certificateOfManyGroups() throws Exception {
