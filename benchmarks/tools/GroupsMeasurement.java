@@ -316,13 +316,12 @@ final class GroupsMeasurement {
         Election.startAll(
             IntStream.range(0, numberOf(words[1]))
                 .mapToObj(number -> "group-" + number)
-                .map(
-                    group ->
-                        withTiming(builder(words[0], group, members), words[1])
-                            .transport("socket")
-                            .yieldAfter(Duration.ofSeconds(Long.getLong("groups.yield", 0)))
-                            .group(group)
-                            .stateDirectory(Path.of(words[2])))
+                .map(group ->
+                    withTiming(builder(words[0], group, members), words[1])
+                        .transport("socket")
+                        .yieldAfter(Duration.ofSeconds(Long.getLong("groups.yield", 0)))
+                        .group(group)
+                        .stateDirectory(Path.of(words[2])))
                 .toList());
     BufferedReader questions = new BufferedReader(new java.io.InputStreamReader(System.in));
     for (String next = questions.readLine(); next != null; next = questions.readLine()) {
@@ -344,12 +343,10 @@ final class GroupsMeasurement {
     List<Election> led = open.stream().filter(Election::isLeader).toList();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       // A failure leaves the member in its group, and the caller asks again.
-      led.forEach(
-          each ->
-              threads.submit(
-                  () ->
-                      each.updateMembers(
-                          Member.rankedFor(each.status().group(), wanted), Duration.ofMinutes(1))));
+      led.forEach(each ->
+          threads.submit(() ->
+              each.updateMembers(
+                  Member.rankedFor(each.status().group(), wanted), Duration.ofMinutes(1))));
     }
     return open.size();
   }

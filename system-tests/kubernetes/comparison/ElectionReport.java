@@ -14,12 +14,11 @@ final class ElectionReport {
   public static void main(String[] arguments) throws Exception {
     Job.starting();
     Election election = Election.builderFrom(System.getenv(), "election").start();
-    election.whileLeader(
-        first -> {
-          while (election.runJobIfLeader("report", leadership -> Job.mark(leadership.term()))) {
-            Thread.sleep(Job.PERIOD_MILLIS);
-          }
-        });
+    election.whileLeader(first -> {
+      while (election.runJobIfLeader("report", leadership -> Job.mark(leadership.term()))) {
+        Thread.sleep(Job.PERIOD_MILLIS);
+      }
+    });
     election.awaitLeader(Duration.ofDays(1));
     Job.knowsLeader();
     election.awaitStop();

@@ -53,12 +53,11 @@ final class Load {
     long began = System.nanoTime();
     IntStream.range(0, STARTUP_THREADS)
         .parallel()
-        .forEach(
-            thread -> {
-              while (System.nanoTime() - began < STARTUP_NANOS) {
-                latest = row(thread);
-              }
-            });
+        .forEach(thread -> {
+          while (System.nanoTime() - began < STARTUP_NANOS) {
+            latest = row(thread);
+          }
+        });
   }
 
   private static Runnable filledCache() {

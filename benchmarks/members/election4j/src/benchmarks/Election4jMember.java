@@ -37,11 +37,10 @@ final class Election4jMember {
     Election election = builder.start();
     long configuredMillis = builder.settings().timing().minElectionTimeout().toMillis();
     AtomicLong timeout = new AtomicLong();
-    member.ask(
-        () -> {
-          markTimeout(member, election, timeout, configuredMillis);
-          return state(member, election);
-        });
+    member.ask(() -> {
+      markTimeout(member, election, timeout, configuredMillis);
+      return state(member, election);
+    });
     member.serve(
         Map.of(
             "stop",

@@ -37,11 +37,10 @@ final class ProbedMember {
     CompletableFuture<EventLoop> loop = new CompletableFuture<>();
     List<Election> elections = Election.startAll(builders(member, providerThatShows(loop)));
     member.mark("probing");
-    member.ask(
-        () -> {
-          CompletableFuture.runAsync(() -> {}, loop.join()::execute).join();
-          return Election4jMember.state(member, elections.getFirst());
-        });
+    member.ask(() -> {
+      CompletableFuture.runAsync(() -> {}, loop.join()::execute).join();
+      return Election4jMember.state(member, elections.getFirst());
+    });
     member.serve(Map.of("stop", () -> Election.closeAll(elections)));
   }
 
@@ -78,12 +77,11 @@ final class ProbedMember {
               .stateDirectory(member.data().resolve("state"))
               .yieldAfter(YIELD_AFTER)
               .transport(provider)
-              .listener(
-                  (at, event) -> {
-                    if (event instanceof ElectionEvent.LeadershipLost lost) {
-                      member.mark("lost " + lost.reason());
-                    }
-                  }));
+              .listener((at, event) -> {
+                if (event instanceof ElectionEvent.LeadershipLost lost) {
+                  member.mark("lost " + lost.reason());
+                }
+              }));
     }
     return builders;
   }

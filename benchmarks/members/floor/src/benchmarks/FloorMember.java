@@ -172,12 +172,11 @@ final class FloorMember {
     } catch (IOException broken) {
       throw new IllegalStateException("the record cannot be written", broken);
     }
-    links.forEach(
-        (number, link) -> {
-          if (number != predecessor && link.ask(VOTE, me)) {
-            leader(me);
-          }
-        });
+    links.forEach((number, link) -> {
+      if (number != predecessor && link.ask(VOTE, me)) {
+        leader(me);
+      }
+    });
     heartbeat();
   }
 
@@ -212,15 +211,14 @@ final class FloorMember {
   }
 
   private void practise() {
-    links.forEach(
-        (number, link) -> {
-          while (!link.open()) {
-            LockSupport.parkNanos(BETWEEN_DIALS_NANOS);
-          }
-          for (int round = 0; round < ROUNDS_OF_PRACTICE; round++) {
-            link.ask(PRACTICE, me);
-          }
-        });
+    links.forEach((number, link) -> {
+      while (!link.open()) {
+        LockSupport.parkNanos(BETWEEN_DIALS_NANOS);
+      }
+      for (int round = 0; round < ROUNDS_OF_PRACTICE; round++) {
+        link.ask(PRACTICE, me);
+      }
+    });
   }
 
   private void handOver() {

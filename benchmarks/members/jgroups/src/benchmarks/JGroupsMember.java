@@ -36,15 +36,12 @@ final class JGroupsMember {
     JChannel channel = new JChannel(new ByteArrayInputStream(stack(member)));
     channel.setName(member.name());
     RaftHandle raft = new RaftHandle(channel, new Nothing());
-    raft.addRoleListener(
-        role ->
-            member.callback(
-                state(role == Role.Leader, role == Role.Leader ? member.name() : null)));
-    member.ask(
-        () -> {
-          Address leader = raft.leader();
-          return state(raft.isLeader(), leader == null ? null : leader.toString());
-        });
+    raft.addRoleListener(role ->
+        member.callback(state(role == Role.Leader, role == Role.Leader ? member.name() : null)));
+    member.ask(() -> {
+      Address leader = raft.leader();
+      return state(raft.isLeader(), leader == null ? null : leader.toString());
+    });
     channel.connect("benchmark");
     member.serve(
         Map.of(

@@ -131,12 +131,11 @@ public final class MembershipRules {
       }
       Optional<String> other =
           Optional.ofNullable(idsByAddress.putIfAbsent(member.address(), member.id()));
-      other.ifPresent(
-          id ->
-              faults.add(
-                  addressOf(member),
-                  member.address(),
-                  "expected an address that member '%s' does not use".formatted(id)));
+      other.ifPresent(id ->
+          faults.add(
+              addressOf(member),
+              member.address(),
+              "expected an address that member '%s' does not use".formatted(id)));
     }
   }
 

@@ -136,12 +136,11 @@ public final class NamedCounters {
     for (Entry entry : own) {
       byName.put(entry.name(), entry.isTime() ? entry.value() / 1_000 : entry.value());
     }
-    transport.forEach(
-        (name, count) -> {
-          if (WireLimits.isName(name) && count >= 0) {
-            byName.putIfAbsent(name, count);
-          }
-        });
+    transport.forEach((name, count) -> {
+      if (WireLimits.isName(name) && count >= 0) {
+        byName.putIfAbsent(name, count);
+      }
+    });
     return Collections.unmodifiableMap(byName);
   }
 
@@ -183,11 +182,10 @@ public final class NamedCounters {
     }
 
     void add(String name, String path, Map<? extends Enum<?>, Long> kinds) {
-      kinds.forEach(
-          (kind, count) -> {
-            String word = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
-            add(name + "-" + word, path + "." + kind.name(), count);
-          });
+      kinds.forEach((kind, count) -> {
+        String word = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        add(name + "-" + word, path + "." + kind.name(), count);
+      });
     }
   }
 }

@@ -308,10 +308,9 @@ class ElectionBuilderTest {
           + " error")
   void transportThatFails() {
     TransportProvider failing =
-        new PlainTransport(
-            address -> {
-              throw new IllegalStateException("no judgement");
-            });
+        new PlainTransport(address -> {
+          throw new IllegalStateException("no judgement");
+        });
     List<Fault> faults = faults(valid().transport(failing));
     assertEquals(3, faults.size());
     assertTrue(faults.get(0).rule().contains("no judgement"), faults.get(0).rule());

@@ -37,9 +37,8 @@ class RankedMembersTest {
 
   private static void assertEven(Map<String, Integer> shares, int members, double total) {
     assertEquals(members, shares.size());
-    shares.forEach(
-        (member, share) ->
-            assertTrue(Math.abs(share * members / total - 1) < 0.1, () -> "uneven: " + shares));
+    shares.forEach((member, share) ->
+        assertTrue(Math.abs(share * members / total - 1) < 0.1, () -> "uneven: " + shares));
   }
 
   @ParameterizedTest
@@ -103,11 +102,10 @@ class RankedMembersTest {
       Collection<List<Member>> groups, int place, List<Member> among) {
     LongSummaryStatistics shares =
         among.stream()
-            .mapToLong(
-                member ->
-                    groups.stream()
-                        .filter(ranked -> ranked.get(place).id().equals(member.id()))
-                        .count())
+            .mapToLong(member ->
+                groups.stream()
+                    .filter(ranked -> ranked.get(place).id().equals(member.id()))
+                    .count())
             .summaryStatistics();
     assertEquals(groups.size(), shares.getSum());
     assertTrue(shares.getMax() - shares.getMin() <= 1, () -> shares + " in " + groups);
@@ -160,12 +158,11 @@ class RankedMembersTest {
     List<Member> members = members(3);
     long moved =
         Member.rankedEvenly(groups(1000), members).entrySet().stream()
-            .filter(
-                group ->
-                    !group
-                        .getValue()
-                        .getFirst()
-                        .equals(Member.rankedFor(group.getKey(), members).getFirst()))
+            .filter(group ->
+                !group
+                    .getValue()
+                    .getFirst()
+                    .equals(Member.rankedFor(group.getKey(), members).getFirst()))
             .count();
     assertTrue(moved < 50, () -> moved + " leaders move");
   }

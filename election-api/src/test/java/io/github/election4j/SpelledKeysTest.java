@@ -182,9 +182,8 @@ class SpelledKeysTest {
     Setting setting = Settings.named(key).orElseThrow();
     Map<String, String> properties = new HashMap<>(BASE);
     properties.remove(key);
-    spelling.ifPresent(
-        given ->
-            properties.put(given, VALUES.getOrDefault(key, VALUES.get(setting.placeholder()))));
+    spelling.ifPresent(given ->
+        properties.put(given, VALUES.getOrDefault(key, VALUES.get(setting.placeholder()))));
     ElectionBuilder builder = form.apply(properties);
     if (!key.equals("transport")) {
       builder.transport(new PlainTransport(address -> Optional.empty()));

@@ -21,14 +21,11 @@ public final class Service {
             .minimumFounders(2) // The script starts a last. Omit this in a real service.
             .priority(id.equals("c") ? 0 : 1)
             .stateDirectory(Path.of("state", id))
-            .listener(
-                (at, event) -> {
-                  if (event instanceof LeaderElected elected) {
-                    elected
-                        .leader()
-                        .ifPresent(leader -> System.out.println(leader.id() + " leads"));
-                  }
-                })
+            .listener((at, event) -> {
+              if (event instanceof LeaderElected elected) {
+                elected.leader().ifPresent(leader -> System.out.println(leader.id() + " leads"));
+              }
+            })
             .start();
     election.whileLeader(leadership -> System.out.println(id + " works"));
     election.awaitStop();

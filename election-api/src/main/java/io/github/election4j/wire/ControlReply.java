@@ -82,11 +82,10 @@ public sealed interface ControlReply extends Reply {
       WireLimits.requireRange("number of peers", peers.size(), 0, WireLimits.MAX_MEMBERS);
       peers = List.copyOf(peers);
       WireLimits.requireRange("number of counters", counters.size(), 0, WireLimits.MAX_COUNTERS);
-      counters.forEach(
-          (name, count) -> {
-            WireLimits.requireName("counter", name);
-            WireLimits.requireRange("count", count, 0, Long.MAX_VALUE);
-          });
+      counters.forEach((name, count) -> {
+        WireLimits.requireName("counter", name);
+        WireLimits.requireRange("count", count, 0, Long.MAX_VALUE);
+      });
       // Map.copyOf is not used, because it does not keep the order.
       counters = Collections.unmodifiableMap(new LinkedHashMap<>(counters));
     }

@@ -33,11 +33,10 @@ final class PeersFormat {
     out.writeShort(reply.counters().size());
     reply
         .counters()
-        .forEach(
-            (name, count) -> {
-              out.writeText(name);
-              out.writeLong(count);
-            });
+        .forEach((name, count) -> {
+          out.writeText(name);
+          out.writeLong(count);
+        });
   }
 
   static PeersReply read(WireReader in) throws WireFormatException {

@@ -33,12 +33,11 @@ class TurnTest {
     long begun = System.nanoTime();
     for (int turn = 0; turn < TURNS; turn++) {
       done.clear();
-      Turn.take(
-          () -> {
-            Turn.atEnd(last);
-            Turn.take(() -> Turn.atEnd(last));
-            done.add("work");
-          });
+      Turn.take(() -> {
+        Turn.atEnd(last);
+        Turn.take(() -> Turn.atEnd(last));
+        done.add("work");
+      });
       single += done.equals(List.of("work", "last")) ? 1 : 0;
     }
     // If Turn.take() runs for longer than MAX_NANOS, as on a cold or busy machine, the action runs
@@ -56,11 +55,10 @@ class TurnTest {
     assertThrows(
         IllegalStateException.class,
         () ->
-            Turn.take(
-                () -> {
-                  Turn.atEnd(last);
-                  throw new IllegalStateException("for the test");
-                }));
+            Turn.take(() -> {
+              Turn.atEnd(last);
+              throw new IllegalStateException("for the test");
+            }));
     Turn.atEnd(last);
     assertEquals(List.of("last", "last"), done);
   }
@@ -69,16 +67,15 @@ class TurnTest {
   @DisplayName(
       "If Turn.take() has been running for over 5 ms, Turn.atEnd() runs the pending actions early")
   void longTurn() {
-    Turn.take(
-        () -> {
-          long begun = System.nanoTime();
-          while (System.nanoTime() - begun <= 6_000_000) {
-            Thread.onSpinWait();
-          }
-          Turn.atEnd(last);
-          done.add("work");
-          Turn.atEnd(last);
-        });
+    Turn.take(() -> {
+      long begun = System.nanoTime();
+      while (System.nanoTime() - begun <= 6_000_000) {
+        Thread.onSpinWait();
+      }
+      Turn.atEnd(last);
+      done.add("work");
+      Turn.atEnd(last);
+    });
     assertEquals(List.of("last", "work", "last"), done);
   }
 }

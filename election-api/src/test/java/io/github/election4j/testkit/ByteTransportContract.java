@@ -184,12 +184,11 @@ public abstract class ByteTransportContract {
     Set<Byte> arrived = ConcurrentHashMap.newKeySet();
     CompletableFuture<Void> all = new CompletableFuture<>();
     String address =
-        serve(
-            (request, caller) -> {
-              arrived.add(request[0]);
-              CompletableFuture.anyOf(all, testEnded).join();
-              return request;
-            });
+        serve((request, caller) -> {
+          arrived.add(request[0]);
+          CompletableFuture.anyOf(all, testEnded).join();
+          return request;
+        });
     ByteTransport caller = newTransport();
     List<Future<byte[]>> replies = new ArrayList<>();
     for (int i = 0; i < calls; i++) {
@@ -223,11 +222,10 @@ public abstract class ByteTransportContract {
   void interruptAffectsOneCall() throws Exception {
     CountDownLatch arrived = new CountDownLatch(1);
     String address =
-        serve(
-            (request, from) -> {
-              arrived.countDown();
-              return request.length == 1 ? silent().handle(request) : request;
-            });
+        serve((request, from) -> {
+          arrived.countDown();
+          return request.length == 1 ? silent().handle(request) : request;
+        });
     ByteTransport caller = newTransport();
     Future<byte[]> waiting = call(caller, address, new byte[1], LONG);
     Await.until("the request has arrived", () -> arrived.getCount() == 0);

@@ -196,14 +196,13 @@ public abstract class NonBlockingTransportContract extends TransportContract {
     Await.until("the other request has arrived", () -> answerer.handler().begun.get() == 1);
     Queue<Told> sent = new ConcurrentLinkedQueue<>();
     Future<Boolean> stillInterrupted =
-        async(
-            () -> {
-              Thread.currentThread().interrupt();
-              for (int round = 2; round < 50; round++) {
-                sent.add(send(caller, answerer.member(), heartbeat(round), LONG));
-              }
-              return Thread.currentThread().isInterrupted();
-            });
+        async(() -> {
+          Thread.currentThread().interrupt();
+          for (int round = 2; round < 50; round++) {
+            sent.add(send(caller, answerer.member(), heartbeat(round), LONG));
+          }
+          return Thread.currentThread().isInterrupted();
+        });
     assertTrue(get(stillInterrupted));
     long round = 2;
     for (Told told : sent) {
@@ -345,10 +344,9 @@ public abstract class NonBlockingTransportContract extends TransportContract {
                   case 1 -> answer.refuse("refused, for the test");
                   case 2 -> throw new StackOverflowError("a fault of the handler, for the test");
                   case 3 ->
-                      answer.workOut(
-                          () -> {
-                            throw new RequestRefusedException("refused later, for the test");
-                          });
+                      answer.workOut(() -> {
+                        throw new RequestRefusedException("refused later, for the test");
+                      });
                   default -> answer.reply(granted(request));
                 }
               }

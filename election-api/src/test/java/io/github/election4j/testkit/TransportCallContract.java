@@ -322,14 +322,13 @@ public abstract class TransportCallContract extends TransportCloseContract {
     Peer answerer = serve("a");
     Peer caller = serve("b");
     Future<Boolean> stillInterrupted =
-        async(
-            () -> {
-              Thread.currentThread().interrupt();
-              assertThrows(
-                  InterruptedException.class,
-                  () -> caller.transport().call(answerer.member(), heartbeat(1), LONG));
-              return Thread.currentThread().isInterrupted();
-            });
+        async(() -> {
+          Thread.currentThread().interrupt();
+          assertThrows(
+              InterruptedException.class,
+              () -> caller.transport().call(answerer.member(), heartbeat(1), LONG));
+          return Thread.currentThread().isInterrupted();
+        });
     assertFalse(get(stillInterrupted));
   }
 
@@ -343,11 +342,10 @@ public abstract class TransportCallContract extends TransportCloseContract {
     Peer caller = serve("b");
     AtomicReference<Thread> waiting = new AtomicReference<>();
     Future<Reply> interrupted =
-        async(
-            () -> {
-              waiting.set(Thread.currentThread());
-              return caller.transport().call(answerer.member(), heartbeat(1), LONG);
-            });
+        async(() -> {
+          waiting.set(Thread.currentThread());
+          return caller.transport().call(answerer.member(), heartbeat(1), LONG);
+        });
     Future<Reply> other = callAsync(caller, answerer.member(), heartbeat(2), LONG);
     Await.until("both requests have arrived", () -> answerer.handler().begun.get() >= 2);
     waiting.get().interrupt();

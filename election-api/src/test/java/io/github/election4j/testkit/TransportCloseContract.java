@@ -197,12 +197,11 @@ public abstract class TransportCloseContract extends TransportHarness {
     Peer caller = serve("b");
     Future<Reply> unanswered = callThatArrives(caller, stuck, Duration.ofSeconds(1));
     Future<Boolean> stillInterrupted =
-        async(
-            () -> {
-              Thread.currentThread().interrupt();
-              stuck.transport().close();
-              return Thread.currentThread().isInterrupted();
-            });
+        async(() -> {
+          Thread.currentThread().interrupt();
+          stuck.transport().close();
+          return Thread.currentThread().isInterrupted();
+        });
     assertTrue(get(stillInterrupted));
     assertFailsWithIo(unanswered);
     assertFailsWithIo(async(() -> stuck.transport().call(caller.member(), heartbeat(2), LONG)));

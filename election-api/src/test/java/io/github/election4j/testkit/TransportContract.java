@@ -288,11 +288,10 @@ public abstract class TransportContract extends TransportEnvelopeContract {
     callUntilAnswered(caller, counting.member(), heartbeat(1));
     Map<String, Long> after = counting.transport().counters();
     assertEquals(List.copyOf(before.keySet()), List.copyOf(after.keySet()));
-    after.forEach(
-        (name, count) -> {
-          assertTrue(name.matches("[a-z]+(-[a-z]+)*"), name);
-          assertTrue(count >= before.get(name), name);
-        });
+    after.forEach((name, count) -> {
+      assertTrue(name.matches("[a-z]+(-[a-z]+)*"), name);
+      assertTrue(count >= before.get(name), name);
+    });
     counting.transport().close();
     assertEquals(after.keySet(), counting.transport().counters().keySet());
   }

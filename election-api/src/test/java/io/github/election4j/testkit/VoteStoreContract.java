@@ -102,11 +102,10 @@ public abstract class VoteStoreContract {
       for (int term = 1; term <= 5; term++) {
         VoteRecord record = record(term, "b");
         threads
-            .submit(
-                () -> {
-                  store.save(record);
-                  return record;
-                })
+            .submit(() -> {
+              store.save(record);
+              return record;
+            })
             .get();
         assertEquals(Optional.of(record), threads.submit(store::load).get());
       }

@@ -131,10 +131,8 @@ final class WireLimitsTest {
     refused(() -> new VoteRecord(Ballot.NONE, Configuration.NONE, 0, -1, 0));
     Configuration configuration = new Configuration(new ConfigurationId(3, 1), List.of());
     refused(() -> new VoteRecord(new Ballot(2, Optional.empty()), configuration, 0, 0, 0));
-    refused(
-        () ->
-            new PeerRequest.Heartbeat(
-                HEADER, 0, ConfigurationId.FIRST, Optional.of(configuration)));
+    refused(() ->
+        new PeerRequest.Heartbeat(HEADER, 0, ConfigurationId.FIRST, Optional.of(configuration)));
     assertEquals(
         "priority is -1; expected 0 to 1000000",
         refused(() -> new ConfigurationMember("a", "", -1, true, 0)).getMessage());

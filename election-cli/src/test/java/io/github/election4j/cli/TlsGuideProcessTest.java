@@ -203,9 +203,8 @@ class TlsGuideProcessTest {
     SocketTls tls = SocketTls.builder().certificate(file, file).build();
 
     try (Replicas replicas =
-        new Replicas(
-            (address, builder) ->
-                builder.group(group).transport(SocketTransport.builder().tls(tls).build()))) {
+        new Replicas((address, builder) ->
+            builder.group(group).transport(SocketTransport.builder().tls(tls).build()))) {
       replicas.start(3);
       replicas.stop(replicas.awaitSettled());
       replicas.start(1);

@@ -196,10 +196,8 @@ class FlightObserverTest {
     observer.observe(Instant.EPOCH, new Happened(new ElectionEvent.LeadershipGained(2)));
     Instant next = Instant.EPOCH.plus(Duration.ofDays(1));
     List<RecordedEvent> events =
-        record(
-            () ->
-                observer.observe(
-                    next, new Happened(new ElectionEvent.LeadershipLost(2, "resigned"))));
+        record(() ->
+            observer.observe(next, new Happened(new ElectionEvent.LeadershipLost(2, "resigned"))));
     assertEquals(Duration.ofDays(1), events.getFirst().getDuration("took"));
   }
 
@@ -265,12 +263,11 @@ class FlightObserverTest {
                   try (InMemoryCluster cluster =
                       InMemoryCluster.builder()
                           .members(3)
-                          .each(
-                              (id, member) ->
-                                  member
-                                      .heartbeatInterval(Duration.ofMillis(500))
-                                      .electionTimeout(Duration.ofSeconds(6), Duration.ofSeconds(7))
-                                      .taskGrace(BOUND))
+                          .each((id, member) ->
+                              member
+                                  .heartbeatInterval(Duration.ofMillis(500))
+                                  .electionTimeout(Duration.ofSeconds(6), Duration.ofSeconds(7))
+                                  .taskGrace(BOUND))
                           .start()) {
                     former.set(cluster.awaitLeader(BOUND));
                     assertNotNull(cluster.member(former.get().id()).resign(BOUND));

@@ -128,11 +128,10 @@ class KubernetesPodSourceTest {
   void pages() throws IOException {
     server.reply(200, page("a+b=", pod("report-a", "10.0.0.1")));
     server.reply(out -> out.write(Samples.chunked(page("c"), 7).getBytes(UTF_8)));
-    server.reply(
-        out -> {
-          out.write(("HTTP/1.0 200 OK\r\n\r\n" + page("", pod("b", "10.0.0.2"))).getBytes(UTF_8));
-          out.close();
-        });
+    server.reply(out -> {
+      out.write(("HTTP/1.0 200 OK\r\n\r\n" + page("", pod("b", "10.0.0.2"))).getBytes(UTF_8));
+      out.close();
+    });
 
     assertEquals(List.of(A, new Pod("uid-b", "b", "node-1", "10.0.0.2:7400")), list());
     List<String> lines = server.requests().stream().map(List::getFirst).toList();
@@ -155,11 +154,10 @@ class KubernetesPodSourceTest {
   @Test
   @DisplayName("A pod lookup fails if the connection is closed in the middle of the response body")
   void truncated() {
-    server.reply(
-        out -> {
-          out.write(("HTTP/1.1 200 OK\r\n\r\n" + ONE_POD.substring(0, 200)).getBytes(UTF_8));
-          out.close();
-        });
+    server.reply(out -> {
+      out.write(("HTTP/1.1 200 OK\r\n\r\n" + ONE_POD.substring(0, 200)).getBytes(UTF_8));
+      out.close();
+    });
     assertFails("ends too early", this::list);
   }
 
@@ -459,11 +457,10 @@ class KubernetesPodSourceTest {
     List.of(4, 8, 16).forEach(this::assertDeadline);
     int earlierRequests = server.requests().size();
     for (int i = 0; i < 3; i++) {
-      server.reply(
-          out -> {
-            advance(Duration.ofSeconds(16));
-            out.write(Samples.response(200, page("next")).getBytes(UTF_8));
-          });
+      server.reply(out -> {
+        advance(Duration.ofSeconds(16));
+        out.write(Samples.response(200, page("next")).getBytes(UTF_8));
+      });
     }
     assertFails("no complete list within 32 s", this::list);
     assertEquals(earlierRequests + 2, server.requests().size());
@@ -553,11 +550,10 @@ class KubernetesPodSourceTest {
   }
 
   private void replyAfter(int seconds) {
-    server.reply(
-        out -> {
-          advance(Duration.ofSeconds(seconds));
-          out.write(Samples.response(200, ONE_POD).getBytes(UTF_8));
-        });
+    server.reply(out -> {
+      advance(Duration.ofSeconds(seconds));
+      out.write(Samples.response(200, ONE_POD).getBytes(UTF_8));
+    });
   }
 
   /**

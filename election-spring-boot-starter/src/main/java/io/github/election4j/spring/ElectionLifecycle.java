@@ -163,26 +163,24 @@ final class ElectionLifecycle
   /** Only ends a pause, because the member was started with its bean. */
   @Override
   public void start() {
-    locked(
-        () -> {
-          hosted.ifPresent(member -> member.setReachable(true));
-          pause.filter(ended -> !isClosing).ifPresent(Pause::end);
-          pause = Optional.empty();
-        });
+    locked(() -> {
+      hosted.ifPresent(member -> member.setReachable(true));
+      pause.filter(ended -> !isClosing).ifPresent(Pause::end);
+      pause = Optional.empty();
+    });
   }
 
   /** Blocks on Spring's thread, so the timeout of the phase cannot cut a run short. */
   @Override
   public void stop() {
-    locked(
-        () -> {
-          if (isClosing) {
-            election.close();
-          } else if (pause.isEmpty()) {
-            pause = Optional.of(Pause.begin(election));
-            hosted.ifPresent(member -> member.setReachable(false));
-          }
-        });
+    locked(() -> {
+      if (isClosing) {
+        election.close();
+      } else if (pause.isEmpty()) {
+        pause = Optional.of(Pause.begin(election));
+        hosted.ifPresent(member -> member.setReachable(false));
+      }
+    });
   }
 
   @Override

@@ -112,15 +112,14 @@ final class EnvironmentProperties {
     Map<String, Object> rest = new HashMap<>();
     variables
         .getSource()
-        .forEach(
-            (key, value) -> {
-              Matcher parts = PREFIXED_VARIABLE.matcher(key);
-              if (parts.matches()
-                  && valueIn(bound, ConfigurationPropertyName.adapt(parts.group(1), '_'))
-                      .equals(Optional.of(value))) {
-                rest.put(parts.group(1), value);
-              }
-            });
+        .forEach((key, value) -> {
+          Matcher parts = PREFIXED_VARIABLE.matcher(key);
+          if (parts.matches()
+              && valueIn(bound, ConfigurationPropertyName.adapt(parts.group(1), '_'))
+                  .equals(Optional.of(value))) {
+            rest.put(parts.group(1), value);
+          }
+        });
     return new SystemEnvironmentPropertySource("prefixed variables", rest);
   }
 

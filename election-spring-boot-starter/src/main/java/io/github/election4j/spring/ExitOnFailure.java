@@ -26,16 +26,15 @@ final class ExitOnFailure {
 
   /** Does not keep the JVM running. */
   static void watch(Election election, ApplicationContext context) {
-    election.addListener(
-        (time, event) -> {
-          if (event instanceof ElectionEvent.Stopped stopped && stopped.failure().isPresent()) {
-            // Not on the listener's thread, for which the close of the context waits.
-            Thread.ofPlatform()
-                .daemon(false)
-                .name("election-exit")
-                .start(() -> exit(election, context));
-          }
-        });
+    election.addListener((time, event) -> {
+      if (event instanceof ElectionEvent.Stopped stopped && stopped.failure().isPresent()) {
+        // Not on the listener's thread, for which the close of the context waits.
+        Thread.ofPlatform()
+            .daemon(false)
+            .name("election-exit")
+            .start(() -> exit(election, context));
+      }
+    });
   }
 
   /** The member has logged why it has failed. */

@@ -69,11 +69,10 @@ record HealthResult(boolean isUp, Map<String, Object> details) {
     details.put("schedule", job.schedule());
     job.nextTick().ifPresent(time -> details.put("nextRun", time.toString()));
     job.running()
-        .ifPresent(
-            run -> {
-              details.put("runningSince", run.startTime().toString());
-              details.put("runningOn", run.memberId());
-            });
+        .ifPresent(run -> {
+          details.put("runningSince", run.startTime().toString());
+          details.put("runningOn", run.memberId());
+        });
     job.lastOutcome().ifPresent(outcome -> details.put("lastOutcome", outcome.name()));
     job.lastSuccess().ifPresent(time -> details.put("lastSuccess", time.toString()));
     return details;

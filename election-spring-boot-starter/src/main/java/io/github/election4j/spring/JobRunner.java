@@ -99,11 +99,10 @@ final class JobRunner {
         new ScheduledTaskObservationContext(bean, method.method());
     ScheduledTaskObservationDocumentation.TASKS_SCHEDULED_EXECUTION
         .observation(null, CONVENTION, () -> context, observations)
-        .observeChecked(
-            () -> {
-              method.invoke(bean, run);
-              context.setComplete(true);
-            });
+        .observeChecked(() -> {
+          method.invoke(bean, run);
+          context.setComplete(true);
+        });
     return context.isComplete();
   }
 }

@@ -95,18 +95,16 @@ final class SlowStartWarning implements ApplicationListener<ApplicationEvent>, O
   private static String blockingCall(Thread starting) {
     return Arrays.asList(starting.getStackTrace()).reversed().stream()
         .dropWhile(frame -> !frame.getClassName().equals(SpringApplication.class.getName()))
-        .filter(
-            frame ->
-                !frame.getClassName().matches("(java|jdk|org\\.springframework)\\..*|.*\\$\\$.*"))
+        .filter(frame ->
+            !frame.getClassName().matches("(java|jdk|org\\.springframework)\\..*|.*\\$\\$.*"))
         .findFirst()
-        .map(
-            frame ->
-                "%s.%s(%s:%d)"
-                    .formatted(
-                        frame.getClassName(),
-                        frame.getMethodName(),
-                        frame.getFileName(),
-                        frame.getLineNumber()))
+        .map(frame ->
+            "%s.%s(%s:%d)"
+                .formatted(
+                    frame.getClassName(),
+                    frame.getMethodName(),
+                    frame.getFileName(),
+                    frame.getLineNumber()))
         .orElse("a runner");
   }
 }

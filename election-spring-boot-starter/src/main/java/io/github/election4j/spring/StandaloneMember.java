@@ -45,13 +45,12 @@ final class StandaloneMember {
             Thread.ofPlatform().name("election-standalone").daemon().factory());
     ScheduledFuture<?> grants =
         timer.scheduleWithFixedDelay(election::grant, 1, 1, TimeUnit.SECONDS);
-    election.addListener(
-        (time, event) -> {
-          if (event instanceof ElectionEvent.Stopped) {
-            grants.cancel(false);
-            timer.shutdown();
-          }
-        });
+    election.addListener((time, event) -> {
+      if (event instanceof ElectionEvent.Stopped) {
+        grants.cancel(false);
+        timer.shutdown();
+      }
+    });
     return election;
   }
 }

@@ -49,12 +49,11 @@ class ApiTest {
     Stream<String> methods =
         Stream.of(type.getMethods())
             .filter(method -> method.getDeclaringClass() == type)
-            .map(
-                method ->
-                    method.toGenericString()
-                        + (method.getDefaultValue() == null
-                            ? ""
-                            : " default '" + method.getDefaultValue() + "'"));
+            .map(method ->
+                method.toGenericString()
+                    + (method.getDefaultValue() == null
+                        ? ""
+                        : " default '" + method.getDefaultValue() + "'"));
     return Stream.of(
             Stream.of(type.getFields()).map(Field::toGenericString),
             Stream.of(type.getConstructors()).map(Constructor::toGenericString),

@@ -176,12 +176,10 @@ class ElectionAutoConfigurationTest {
   private void addBeans(Route... routes) {
     change =
         application ->
-            application.addInitializers(
-                context ->
-                    Stream.of(routes)
-                        .forEach(
-                            route ->
-                                context.getBeanFactory().registerSingleton(route.name(), route)));
+            application.addInitializers(context ->
+                Stream.of(routes)
+                    .forEach(
+                        route -> context.getBeanFactory().registerSingleton(route.name(), route)));
   }
 
   @Test

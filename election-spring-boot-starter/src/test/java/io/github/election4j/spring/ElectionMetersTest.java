@@ -85,11 +85,10 @@ class ElectionMetersTest {
     Semaphore end = new Semaphore(0);
     try (ManualElection election = new ManualElection("a", Duration.ZERO).grant()) {
       MeterRegistry meters = bind(election);
-      election.whileLeader(
-          leadership -> {
-            started.release();
-            end.acquireUninterruptibly();
-          });
+      election.whileLeader(leadership -> {
+        started.release();
+        end.acquireUninterruptibly();
+      });
       started.acquireUninterruptibly();
       assertEquals(0, value(meters, "election.task.hanging"));
 

@@ -156,10 +156,9 @@ class HostedMemberTest {
     switch (kind) {
       case "throws" ->
           context.addApplicationListener(
-              new CloseListener(
-                  () -> {
-                    throw new IllegalStateException("expected by the test");
-                  }));
+              new CloseListener(() -> {
+                throw new IllegalStateException("expected by the test");
+              }));
       case "removes a bean" -> {
         context.registerBean("flow", ThreadPoolTaskExecutor.class);
         context.addApplicationListener(
@@ -169,12 +168,11 @@ class HostedMemberTest {
         // The worst executor: it starts no listener while the context closes.
         SimpleApplicationEventMulticaster multicaster =
             new SimpleApplicationEventMulticaster(context.getBeanFactory());
-        multicaster.setTaskExecutor(
-            listener -> {
-              if (!context.isClosed()) {
-                listener.run();
-              }
-            });
+        multicaster.setTaskExecutor(listener -> {
+          if (!context.isClosed()) {
+            listener.run();
+          }
+        });
         context.getBeanFactory().registerSingleton("applicationEventMulticaster", multicaster);
       }
     }
@@ -188,11 +186,10 @@ class HostedMemberTest {
   void listeners(String kind, @TempDir Path folder) {
     List<Role> rolesAtStop = new CopyOnWriteArrayList<>();
     new JobApplication(InMemoryTransportProvider.class)
-        .with(
-            context ->
-                context.registerBean(
-                    SeparateServer.class,
-                    () -> new SeparateServer(context.getBeanProvider(Election.class), rolesAtStop)))
+        .with(context ->
+            context.registerBean(
+                SeparateServer.class,
+                () -> new SeparateServer(context.getBeanProvider(Election.class), rolesAtStop)))
         .with(context -> addListener(kind, context))
         .run(soleFounder(folder))
         .close();
@@ -243,10 +240,9 @@ class HostedMemberTest {
   void earlyEvent(@TempDir Path folder) {
     try (ConfigurableApplicationContext application =
         new JobApplication(PublishingClient.class)
-            .with(
-                context ->
-                    context.registerBean(
-                        InMemoryTransportProvider.class, bean -> bean.setDependsOn("jobs")))
+            .with(context ->
+                context.registerBean(
+                    InMemoryTransportProvider.class, bean -> bean.setDependsOn("jobs")))
             .run(soleFounder(folder))) {
       Await.until("the member leads", application.getBean(Election.class)::isLeader);
     }
@@ -289,11 +285,10 @@ class HostedMemberTest {
     AtomicLong endNanos = new AtomicLong();
     try (ConfigurableApplicationContext application =
         new JobApplication(LateRunner.class)
-            .with(
-                context -> {
-                  context.registerBean(AtomicLong.class, () -> endNanos);
-                  context.registerBean(TransportProvider.class, InMemoryTransportProvider::new);
-                })
+            .with(context -> {
+              context.registerBean(AtomicLong.class, () -> endNanos);
+              context.registerBean(TransportProvider.class, InMemoryTransportProvider::new);
+            })
             .run(soleFounder(folder))) {
       Await.until("the member leads", application.getBean(Election.class)::isLeader);
 

@@ -83,18 +83,16 @@ final class JobApplication {
   }
 
   JobApplication withLog(String name, Level level, Consumer<String> lines) {
-    return with(
-        context -> {
-          Logger logger = Logger.getLogger(name);
-          logger.setLevel(level);
-          logger.setFilter(
-              line -> {
-                lines.accept(line.getMessage());
-                return false;
-              });
-          // The JDK refers to loggers weakly.
-          context.getBeanFactory().registerSingleton("logger", logger);
-        });
+    return with(context -> {
+      Logger logger = Logger.getLogger(name);
+      logger.setLevel(level);
+      logger.setFilter(line -> {
+        lines.accept(line.getMessage());
+        return false;
+      });
+      // The JDK refers to loggers weakly.
+      context.getBeanFactory().registerSingleton("logger", logger);
+    });
   }
 
   ConfigurableApplicationContext run(String... arguments) {

@@ -190,9 +190,8 @@ class SameAsScheduledTest {
         new JobApplication(Poller.class)
             .withSchedulingOfBoot()
             .with(context -> context.registerBean(SpringPoller.class))
-            .with(
-                context ->
-                    context.registerBean("first", TaskDecorator.class, () -> setting("first")))
+            .with(context ->
+                context.registerBean("first", TaskDecorator.class, () -> setting("first")))
             .with(context -> addScheduling(kind, context))
             .run()) {
       assertEquals(
@@ -239,9 +238,8 @@ class SameAsScheduledTest {
       assertEquals(
           Set.of("ERROR IOException", "SUCCESS none"),
           polls.timers().stream()
-              .map(
-                  timer ->
-                      timer.getId().getTag("outcome") + " " + timer.getId().getTag("exception"))
+              .map(timer ->
+                  timer.getId().getTag("outcome") + " " + timer.getId().getTag("exception"))
               .collect(Collectors.toSet()));
     }
   }

@@ -45,9 +45,8 @@ class SchedulerZoneTest {
     assertZone(
         OF_CLOCK,
         new JobApplication(Jobs.class)
-            .with(
-                context ->
-                    context.registerBean(TaskScheduler.class, SchedulerZoneTest::withClock)));
+            .with(context ->
+                context.registerBean(TaskScheduler.class, SchedulerZoneTest::withClock)));
   }
 
   @Test

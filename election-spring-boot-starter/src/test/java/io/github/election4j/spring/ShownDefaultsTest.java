@@ -140,13 +140,12 @@ class ShownDefaultsTest {
               .matcher(metadata)
               .results()
               .filter(row -> Settings.named(row.group(1)).equals(Optional.of(setting)))
-              .map(
-                  row ->
-                      new Shown(
-                          Place.METADATA,
-                          setting,
-                          row.group(3),
-                          Objects.toString(row.group(2), Objects.toString(row.group(4), ""))))
+              .map(row ->
+                  new Shown(
+                      Place.METADATA,
+                      setting,
+                      row.group(3),
+                      Objects.toString(row.group(2), Objects.toString(row.group(4), ""))))
               .findFirst()
               .orElseThrow(() -> new AssertionError("the metadata lacks " + setting.key())));
     }
@@ -208,12 +207,11 @@ class ShownDefaultsTest {
       given.put(key, value);
       try {
         effective(builder(place, given))
-            .forEach(
-                (name, after) -> {
-                  if (!after.equals(before.get(name))) {
-                    changed.add(WORDS.getOrDefault(name, name));
-                  }
-                });
+            .forEach((name, after) -> {
+              if (!after.equals(before.get(name))) {
+                changed.add(WORDS.getOrDefault(name, name));
+              }
+            });
       } catch (ConfigurationException ofOtherKindOfMember) {
         // A refusal that names the setting misleads nobody.
         refusals.add(ofOtherKindOfMember);

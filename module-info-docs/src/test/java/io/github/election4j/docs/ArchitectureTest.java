@@ -141,11 +141,10 @@ class ArchitectureTest {
           + " engine and adapter packages")
   void noPackageCycle() {
     assertAcyclic(
-        graph(
-            type ->
-                packageOf(type)
-                    .replaceFirst(
-                        "election4j\\.(spi|internal\\.(settings|engine|adapter))", "election4j")));
+        graph(type ->
+            packageOf(type)
+                .replaceFirst(
+                    "election4j\\.(spi|internal\\.(settings|engine|adapter))", "election4j")));
   }
 
   @Test
@@ -181,10 +180,9 @@ class ArchitectureTest {
   void noClassCycle(String prefix) {
     Map<String, Set<String>> graph = graph(ArchitectureTest::topLevel);
     // A sealed interface must name its cases, and each case the interface.
-    SEALED.forEach(
-        (type, cases) ->
-            requireNonNull(graph.get(type))
-                .removeIf(used -> cases.contains(used.substring(used.lastIndexOf('.') + 1))));
+    SEALED.forEach((type, cases) ->
+        requireNonNull(graph.get(type))
+            .removeIf(used -> cases.contains(used.substring(used.lastIndexOf('.') + 1))));
     MUTUAL.forEach((type, used) -> assertTrue(requireNonNull(graph.get(type)).remove(used), type));
     graph.keySet().removeIf(type -> !type.startsWith(prefix));
     assertAcyclic(graph);

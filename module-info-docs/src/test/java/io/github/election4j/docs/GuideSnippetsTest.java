@@ -138,9 +138,8 @@ class GuideSnippetsTest {
     String pom = MarkdownBlock.find(withPom, "<project>").text();
     Map<String, String> scopes = new HashMap<>();
     Stream.concat(DEPENDENCY.matcher(pom).results(), SCOPE_IN_TEXT.matcher(text).results())
-        .forEach(
-            found ->
-                scopes.put(found.group(1), Objects.requireNonNullElse(found.group(2), "compile")));
+        .forEach(found ->
+            scopes.put(found.group(1), Objects.requireNonNullElse(found.group(2), "compile")));
     return scopes;
   }
 

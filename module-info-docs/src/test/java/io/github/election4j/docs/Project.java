@@ -80,11 +80,10 @@ final class Project {
     return entries
         .filter(file -> !file.getName().startsWith(".") && !file.getName().equals("target"))
         .sorted()
-        .flatMap(
-            file ->
-                file.isDirectory()
-                    ? within(Stream.of(requireNonNull(file.listFiles())))
-                    : Stream.of(file.toPath()));
+        .flatMap(file ->
+            file.isDirectory()
+                ? within(Stream.of(requireNonNull(file.listFiles())))
+                : Stream.of(file.toPath()));
   }
 
   /** Every Markdown page at any depth, except those that a test or a benchmark generates. */

@@ -504,12 +504,11 @@ class RecipesTest {
     List<String> refused =
         texts.stream()
             .filter(text -> remote.matcher(text).find() && !tls.matcher(text).find())
-            .filter(
-                text ->
-                    start
-                        .matcher(text)
-                        .results()
-                        .anyMatch(it -> !it.group().contains("--trusted-network")))
+            .filter(text ->
+                start
+                    .matcher(text)
+                    .results()
+                    .anyMatch(it -> !it.group().contains("--trusted-network")))
             .toList();
     assertEquals(List.of(), refused);
   }

@@ -67,15 +67,14 @@ class TaskRecipesTest {
       register(task, election, outbox);
       // The reply arrives only when the hand-over has begun to interrupt the tasks.
       CountDownLatch waiting = new CountDownLatch(1);
-      election.whileLeaderOnce(
-          leadership -> {
-            try {
-              waiting.countDown();
-              new CountDownLatch(1).await();
-            } finally {
-              outbox.reply.countDown();
-            }
-          });
+      election.whileLeaderOnce(leadership -> {
+        try {
+          waiting.countDown();
+          new CountDownLatch(1).await();
+        } finally {
+          outbox.reply.countDown();
+        }
+      });
       election.grant();
       waiting.await();
 

@@ -164,17 +164,15 @@ public final class Providers {
   }
 
   private static String noneRule(Optional<String> name) {
-    return name.map(
-            wanted ->
-                MissingProvider.transport(wanted)
-                    .map(missing -> "expected an installed transport: " + missing.advice())
-                    .orElse(
-                        "expected the name of an installed transport: "
-                            + MissingProvider.adviceForOthers()))
-        .orElseGet(
-            () ->
-                "expected one, for example the TCP transport: %s; or pass an instance to the builder; inmemory is used only if it is selected by its name"
-                    .formatted(MissingProvider.anyTransport().advice()));
+    return name.map(wanted ->
+            MissingProvider.transport(wanted)
+                .map(missing -> "expected an installed transport: " + missing.advice())
+                .orElse(
+                    "expected the name of an installed transport: "
+                        + MissingProvider.adviceForOthers()))
+        .orElseGet(() ->
+            "expected one, for example the TCP transport: %s; or pass an instance to the builder; inmemory is used only if it is selected by its name"
+                .formatted(MissingProvider.anyTransport().advice()));
   }
 
   @SuppressWarnings("unchecked") // The map holds a Found<S> for each Class<S>.

@@ -90,9 +90,8 @@ public final class MemberReport {
     this.counters.putAll(counters);
     this.counters
         .keySet()
-        .removeIf(
-            key ->
-                TIME_KEYS.contains(key) || key.startsWith(NOT_ELIGIBLE) || key.startsWith(CAUTION));
+        .removeIf(key ->
+            TIME_KEYS.contains(key) || key.startsWith(NOT_ELIGIBLE) || key.startsWith(CAUTION));
     this.times = times;
     this.ineligibility = List.copyOf(ineligibility);
     this.cautions = List.copyOf(cautions);
@@ -136,14 +135,13 @@ public final class MemberReport {
    */
   public Map<String, Long> encode(int maxBytes) {
     Map<String, Long> state = new LinkedHashMap<>();
-    times.ifPresent(
-        known -> {
-          state.put(HEARTBEAT, TimeUnit.MICROSECONDS.convert(known.heartbeatInterval()));
-          state.put(MIN_TIMEOUT, TimeUnit.MICROSECONDS.convert(known.minElectionTimeout()));
-          state.put(MAX_TIMEOUT, TimeUnit.MICROSECONDS.convert(known.maxElectionTimeout()));
-          state.put(RPC_TIMEOUT, TimeUnit.MICROSECONDS.convert(known.rpcTimeout()));
-          state.put(PROMISE, TimeUnit.MICROSECONDS.convert(known.promise()));
-        });
+    times.ifPresent(known -> {
+      state.put(HEARTBEAT, TimeUnit.MICROSECONDS.convert(known.heartbeatInterval()));
+      state.put(MIN_TIMEOUT, TimeUnit.MICROSECONDS.convert(known.minElectionTimeout()));
+      state.put(MAX_TIMEOUT, TimeUnit.MICROSECONDS.convert(known.maxElectionTimeout()));
+      state.put(RPC_TIMEOUT, TimeUnit.MICROSECONDS.convert(known.rpcTimeout()));
+      state.put(PROMISE, TimeUnit.MICROSECONDS.convert(known.promise()));
+    });
     ineligibility.forEach(reason -> state.put(NOT_ELIGIBLE + reason, 1L));
     cautions.forEach(name -> state.put(CAUTION + name, 1L));
     Map<String, Long> numbers = new LinkedHashMap<>();

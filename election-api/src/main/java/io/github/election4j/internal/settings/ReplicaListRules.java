@@ -86,10 +86,9 @@ public final class ReplicaListRules {
   /** Whether an address is {@code localhost} or a literal loopback address, with a port. */
   public static boolean isLoopback(String address) {
     return HostPort.parse(address)
-        .filter(
-            entry ->
-                hasLocalName(entry)
-                    || literal(entry).filter(InetAddress::isLoopbackAddress).isPresent())
+        .filter(entry ->
+            hasLocalName(entry)
+                || literal(entry).filter(InetAddress::isLoopbackAddress).isPresent())
         .isPresent();
   }
 
@@ -106,11 +105,10 @@ public final class ReplicaListRules {
   public Optional<String> onlyEntryAt(String host, Optional<String> port) {
     List<HostPort> found =
         entries.stream()
-            .filter(
-                entry ->
-                    HostPort.parse(HostPort.of(host, port.orElse(entry.port())).toString())
-                        .filter(wanted -> isSameWithoutLookup(wanted, entry))
-                        .isPresent())
+            .filter(entry ->
+                HostPort.parse(HostPort.of(host, port.orElse(entry.port())).toString())
+                    .filter(wanted -> isSameWithoutLookup(wanted, entry))
+                    .isPresent())
             .toList();
     return found.size() == 1 ? Optional.of(found.getFirst().toString()) : Optional.empty();
   }
@@ -208,17 +206,14 @@ public final class ReplicaListRules {
         .map(HostPort::host)
         .forEach(lookups::refresh);
     return entries.stream()
-        .map(
-            entry ->
-                literal(entry)
-                    .map(address -> new Resolved(entry, true, List.of(address)))
-                    .orElseGet(
-                        () ->
-                            new Resolved(
-                                entry,
-                                false,
-                                ofOneFamily(
-                                    lookups.latest(entry.host(), patience), Inet4Address.class))))
+        .map(entry ->
+            literal(entry)
+                .map(address -> new Resolved(entry, true, List.of(address)))
+                .orElseGet(() ->
+                    new Resolved(
+                        entry,
+                        false,
+                        ofOneFamily(lookups.latest(entry.host(), patience), Inet4Address.class))))
         .toList();
   }
 

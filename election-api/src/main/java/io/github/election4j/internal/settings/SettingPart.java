@@ -44,10 +44,9 @@ public enum SettingPart {
    */
   public static Optional<SettingPart> named(String subject) {
     return Stream.of(values())
-        .filter(
-            part ->
-                subject.startsWith(part.subject)
-                    || subject.equals(part.describe(part.subject, part.key)))
+        .filter(part ->
+            subject.startsWith(part.subject)
+                || subject.equals(part.describe(part.subject, part.key)))
         .findFirst();
   }
 

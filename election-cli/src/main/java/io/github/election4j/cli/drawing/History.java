@@ -370,11 +370,10 @@ record History(
       closeTerm(end);
       closeScene();
       List<Lane> written = new ArrayList<>();
-      lanes.forEach(
-          (member, lane) -> {
-            lane.close(end);
-            written.add(new Lane(member, lane.stretches, lane.marks));
-          });
+      lanes.forEach((member, lane) -> {
+        lane.close(end);
+        written.add(new Lane(member, lane.stretches, lane.marks));
+      });
       return new History(group, start, written, tenures, gaps(end), terms, arrows, scenes);
     }
   }

@@ -105,16 +105,15 @@ public final class RunSubcommand extends Subcommand {
     // the program's output.
     LineQueue lines = plan.isPresent() && !json ? terminal.messageQueue() : terminal.resultQueue();
     Map<String, EventPrinter> printers = new LinkedHashMap<>();
-    members.forEach(
-        (group, member) -> {
-          String suffix = members.size() == 1 ? "" : "  " + group;
-          EventPrinter printer =
-              new EventPrinter(
-                  group, Optional.of(suffix).filter(text -> !json), lines, member.settings());
-          id.ifPresent(given -> printer.setMember(() -> given));
-          member.listener(printer);
-          printers.put(group, printer);
-        });
+    members.forEach((group, member) -> {
+      String suffix = members.size() == 1 ? "" : "  " + group;
+      EventPrinter printer =
+          new EventPrinter(
+              group, Optional.of(suffix).filter(text -> !json), lines, member.settings());
+      id.ifPresent(given -> printer.setMember(() -> given));
+      member.listener(printer);
+      printers.put(group, printer);
+    });
     Consumer<SupervisorMessage> reports =
         report -> Objects.requireNonNull(printers.get(report.group())).onReport(report);
     Optional<LeaderProgram> program = Optional.empty();

@@ -155,12 +155,9 @@ record ClusterReport(
         // machine.
         answer
             .knownMembers()
-            .forEach(
-                member ->
-                    found.merge(
-                        member.id(),
-                        member,
-                        (one, other) -> one.address().isEmpty() ? other : one));
+            .forEach(member ->
+                found.merge(
+                    member.id(), member, (one, other) -> one.address().isEmpty() ? other : one));
       }
       found.keySet().removeAll(answers.keySet());
       next = List.copyOf(found.values());
@@ -251,10 +248,9 @@ record ClusterReport(
     return replies().stream()
         .filter(reply -> reply.leader().isPresent())
         .max(Comparator.comparing(ClusterReport::leads).thenComparingLong(StatusReply::term))
-        .flatMap(
-            reply ->
-                ClusterOptions.find(
-                    known(queried, reply.configuration()), reply.leader().orElseThrow()));
+        .flatMap(reply ->
+            ClusterOptions.find(
+                known(queried, reply.configuration()), reply.leader().orElseThrow()));
   }
 
   /**
@@ -361,9 +357,8 @@ record ClusterReport(
     memberCautions().forEach(caution -> remarks.add("Caution: " + caution));
     StringBuilder text = new StringBuilder(table + "\n");
     membersByTimes()
-        .forEach(
-            (times, ids) ->
-                text.append(Table.fit("Timing of " + ids + ": " + times, 2)).append('\n'));
+        .forEach((times, ids) ->
+            text.append(Table.fit("Timing of " + ids + ": " + times, 2)).append('\n'));
     text.append(Table.fit(conclusion()));
     remarks.forEach(remark -> text.append('\n').append(Table.fit(remark, 2)));
     return text.toString();

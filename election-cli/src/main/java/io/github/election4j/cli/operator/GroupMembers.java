@@ -25,10 +25,9 @@ record GroupMembers(ClusterReport report, Optional<StatusReply> source) {
         report,
         client
             .queryLeader(report.namedLeader())
-            .or(
-                () ->
-                    report.replies().stream()
-                        .max(Comparator.comparing(reply -> reply.configuration().id()))));
+            .or(() ->
+                report.replies().stream()
+                    .max(Comparator.comparing(reply -> reply.configuration().id()))));
   }
 
   boolean isLed() {
@@ -37,21 +36,19 @@ record GroupMembers(ClusterReport report, Optional<StatusReply> source) {
 
   Json toJson(Json json) {
     json.put("leader", source.filter(ClusterReport::leads).flatMap(StatusReply::leader));
-    source.ifPresent(
-        status ->
-            json.put("term", status.term(), "configuration", status.configuration().id())
-                .put("members", toJson(status.configuration().members())));
+    source.ifPresent(status ->
+        json.put("term", status.term(), "configuration", status.configuration().id())
+            .put("members", toJson(status.configuration().members())));
     return json;
   }
 
   static List<Json> toJson(List<ConfigurationMember> members) {
     return members.stream()
-        .map(
-            member ->
-                new Json()
-                    .put("id", member.id(), "address", member.address())
-                    .put("kind", member.kind().word())
-                    .put("priority", member.priority()))
+        .map(member ->
+            new Json()
+                .put("id", member.id(), "address", member.address())
+                .put("kind", member.kind().word())
+                .put("priority", member.priority()))
         .toList();
   }
 }

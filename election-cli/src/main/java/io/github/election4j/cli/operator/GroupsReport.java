@@ -171,15 +171,14 @@ final class GroupsReport {
   private List<String> merged(Function<Messages, List<String>> kind) {
     Map<String, List<String>> groupsBySentence = new LinkedHashMap<>();
     Map<String, String> shown = new HashMap<>();
-    groups.forEach(
-        (name, group) -> {
-          List<String> ofMany = kind.apply(group.ofMany());
-          for (int i = 0; i < ofMany.size(); i++) {
-            String sentence = ofMany.get(i);
-            groupsBySentence.computeIfAbsent(sentence, unused -> new ArrayList<>()).add(name);
-            shown.merge(sentence, kind.apply(group.own()).get(i), (one, other) -> sentence);
-          }
-        });
+    groups.forEach((name, group) -> {
+      List<String> ofMany = kind.apply(group.ofMany());
+      for (int i = 0; i < ofMany.size(); i++) {
+        String sentence = ofMany.get(i);
+        groupsBySentence.computeIfAbsent(sentence, unused -> new ArrayList<>()).add(name);
+        shown.merge(sentence, kind.apply(group.own()).get(i), (one, other) -> sentence);
+      }
+    });
     List<String> lines = new ArrayList<>();
     groupsBySentence.forEach(
         (sentence, names) -> lines.add(where(names, groups.size()) + ": " + shown.get(sentence)));

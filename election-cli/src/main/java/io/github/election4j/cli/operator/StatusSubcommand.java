@@ -143,9 +143,8 @@ public final class StatusSubcommand extends Subcommand {
         } else if (json && !changes.isEmpty()) {
           terminal.print(report.toJson());
         } else {
-          changes.forEach(
-              change ->
-                  terminal.print(Timestamps.text(now) + "  " + ReplicaIds.asAddresses(change)));
+          changes.forEach(change ->
+              terminal.print(Timestamps.text(now) + "  " + ReplicaIds.asAddresses(change)));
         }
         known = seen;
         Thread.sleep(every);
@@ -186,12 +185,11 @@ public final class StatusSubcommand extends Subcommand {
       List<String> changes = new ArrayList<>(known.keySet());
       changes.removeAll(seen.keySet());
       changes.replaceAll(id -> id + ": was removed");
-      seen.forEach(
-          (id, sentence) -> {
-            if (!sentence.equals(known.get(id))) {
-              changes.add(sentence);
-            }
-          });
+      seen.forEach((id, sentence) -> {
+        if (!sentence.equals(known.get(id))) {
+          changes.add(sentence);
+        }
+      });
       return changes;
     }
 

@@ -59,17 +59,16 @@ final class CountingRelays implements AutoCloseable {
   void add(String address, String bound) throws IOException {
     ServerSocket door = new ServerSocket(port(address), 128, InetAddress.getLoopbackAddress());
     doors.add(door);
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            while (true) {
-              Socket caller = door.accept();
-              Thread.startVirtualThread(() -> relay(caller, address, port(bound)));
-            }
-          } catch (IOException closed) {
-            // The server socket was closed because the test has finished.
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        while (true) {
+          Socket caller = door.accept();
+          Thread.startVirtualThread(() -> relay(caller, address, port(bound)));
+        }
+      } catch (IOException closed) {
+        // The server socket was closed because the test has finished.
+      }
+    });
   }
 
   Traffic of(String id) {

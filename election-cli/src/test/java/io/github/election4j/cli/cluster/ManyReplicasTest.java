@@ -103,11 +103,10 @@ class ManyReplicasTest {
     builder
         .timing(TIMING)
         .transport(SocketTransport.builder().bind(bound).build())
-        .replicas(
-            () -> {
-              lookups.merge(address, 1L, Long::sum);
-              return replicas.listed();
-            });
+        .replicas(() -> {
+          lookups.merge(address, 1L, Long::sum);
+          return replicas.listed();
+        });
   }
 
   /**

@@ -198,17 +198,16 @@ final class ThreeMembers implements AutoCloseable {
   /** Returns the part of each member's state that an attacker must not be able to change. */
   List<String> view() {
     return statuses().stream()
-        .map(
-            status ->
-                "%s %s %s %s %s %s %s"
-                    .formatted(
-                        status.memberId(),
-                        status.role(),
-                        status.term(),
-                        status.leader().map(Leader::id),
-                        status.configurationId(),
-                        status.members(),
-                        status.failure()))
+        .map(status ->
+            "%s %s %s %s %s %s %s"
+                .formatted(
+                    status.memberId(),
+                    status.role(),
+                    status.term(),
+                    status.leader().map(Leader::id),
+                    status.configurationId(),
+                    status.members(),
+                    status.failure()))
         .toList();
   }
 

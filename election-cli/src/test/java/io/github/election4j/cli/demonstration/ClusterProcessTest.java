@@ -121,11 +121,10 @@ class ClusterProcessTest {
 
       int eventsBefore = events.size();
       ElectionImage.signal("CONT", pid);
-      takeUntil(
-          () -> {
-            assertFalse(claimsToLead(stopped), "it answers that it leads in its old term");
-            return cluster.history(LocalCluster.GROUP).leaderOf(cluster.running()).isPresent();
-          });
+      takeUntil(() -> {
+        assertFalse(claimsToLead(stopped), "it answers that it leads in its old term");
+        return cluster.history(LocalCluster.GROUP).leaderOf(cluster.running()).isPresent();
+      });
       List<EventLine> afterwards = events.subList(eventsBefore, events.size());
       assertFalse(
           afterwards.stream().anyMatch(event -> gains(stopped, event)), afterwards::toString);

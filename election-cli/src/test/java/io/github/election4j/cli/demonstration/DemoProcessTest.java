@@ -154,15 +154,14 @@ class DemoProcessTest {
   /** Waits for the first leader, and returns the processes of the three members. */
   private static List<ProcessHandle> awaitMembers(ElectionImage demo) throws Exception {
     List<ProcessHandle> members = new ArrayList<>();
-    demo.awaitLine(
-        line -> {
-          if (line.contains("\"demo-process-started\"")) {
-            long pid = Long.parseLong(Json.readFlat(line).get("pid"));
-            Optional<ProcessHandle> member = ProcessHandle.of(pid);
-            member.ifPresent(members::add);
-          }
-          return line.contains("\"demo-agreed\"");
-        });
+    demo.awaitLine(line -> {
+      if (line.contains("\"demo-process-started\"")) {
+        long pid = Long.parseLong(Json.readFlat(line).get("pid"));
+        Optional<ProcessHandle> member = ProcessHandle.of(pid);
+        member.ifPresent(members::add);
+      }
+      return line.contains("\"demo-agreed\"");
+    });
     assertEquals(3, members.size());
     return members;
   }

@@ -71,11 +71,10 @@ class DiscoveryProcessTest {
   private void publish(int processesThere, int firstAddress) throws IOException {
     List<String> lines =
         IntStream.range(0, 4)
-            .mapToObj(
-                number ->
-                    "127.0.0.%d web-%d.web%s"
-                        .formatted(
-                            firstAddress + number, number, number < processesThere ? " web" : ""))
+            .mapToObj(number ->
+                "127.0.0.%d web-%d.web%s"
+                    .formatted(
+                        firstAddress + number, number, number < processesThere ? " web" : ""))
             .toList();
     Path written = Files.write(folder.resolve("hosts.next"), lines);
     Files.move(written, folder.resolve("hosts"), StandardCopyOption.ATOMIC_MOVE);

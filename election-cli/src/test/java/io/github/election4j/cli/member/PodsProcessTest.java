@@ -111,11 +111,10 @@ class PodsProcessTest {
     replicas.get(1).close();
     replicas
         .getFirst()
-        .awaitLine(
-            line ->
-                line.contains("leader-elected")
-                    && !line.contains("127.0.0.2")
-                    && EventLine.fromJson(line).term() > term);
+        .awaitLine(line ->
+            line.contains("leader-elected")
+                && !line.contains("127.0.0.2")
+                && EventLine.fromJson(line).term() > term);
     ElectionImage.signal("TERM", replicas.getFirst().process().pid());
     String log = replicas.getFirst().awaitEnd().messages().toString();
     assertTrue(log.contains("the replicas of kubernetes:app=report,tier=worker:"), log);

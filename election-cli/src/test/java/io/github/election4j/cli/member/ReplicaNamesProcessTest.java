@@ -178,9 +178,8 @@ class ReplicaNamesProcessTest {
             "",
             "run --json --replica-address ::1 --replica-staleness 1s --minimum-founders 1 "
                 + list)) {
-      replica.awaitLine(
-          line ->
-              EventLine.fromJson(line).kind() == EventKind.LEADERSHIP_GAINED && line.contains(id));
+      replica.awaitLine(line ->
+          EventLine.fromJson(line).kind() == EventKind.LEADERSHIP_GAINED && line.contains(id));
 
       for (String line :
           List.of("health --ready --replica-address ::1", "status", "members list")) {

@@ -142,12 +142,11 @@ class RecoverSubcommandTest {
   void groups() throws Exception {
     List<ElectionBuilder> groups =
         Stream.of("mails", "orders", "sales")
-            .map(
-                group ->
-                    configure(Election.builder("a"), "a")
-                        .member("a", a)
-                        .member("b", gone.getFirst())
-                        .group(group))
+            .map(group ->
+                configure(Election.builder("a"), "a")
+                    .member("a", a)
+                    .member("b", gone.getFirst())
+                    .group(group))
             .toList();
     Election.closeAll(Election.startAll(groups));
     assertEquals(1, recover("--members", "a=" + a));

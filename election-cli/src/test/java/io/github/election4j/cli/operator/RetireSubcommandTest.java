@@ -48,15 +48,14 @@ class RetireSubcommandTest {
     Election.closeAll(
         Election.startAll(
             IntStream.rangeClosed(1, 8)
-                .mapToObj(
-                    number ->
-                        Election.builder("a")
-                            .member("a", address)
-                            .group("g" + number)
-                            .transport("socket")
-                            // A close that times out returns before the state directory is free.
-                            .closeTimeout(Await.TIMEOUT)
-                            .stateDirectory(state))
+                .mapToObj(number ->
+                    Election.builder("a")
+                        .member("a", address)
+                        .group("g" + number)
+                        .transport("socket")
+                        // A close that times out returns before the state directory is free.
+                        .closeTimeout(Await.TIMEOUT)
+                        .stateDirectory(state))
                 .toList()));
   }
 

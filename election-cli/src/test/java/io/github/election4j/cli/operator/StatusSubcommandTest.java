@@ -167,11 +167,9 @@ class StatusSubcommandTest {
     output.reset();
     String target = "a=" + addresses.get("a");
     FutureTask<Integer> watch =
-        new FutureTask<>(
-            () ->
-                commandLine.run(
-                    List.of(
-                        "status", "--member", target, "--watch", "--every=100ms", "--timeout=1m")));
+        new FutureTask<>(() ->
+            commandLine.run(
+                List.of("status", "--member", target, "--watch", "--every=100ms", "--timeout=1m")));
     Thread watching = Thread.ofVirtual().start(watch);
     try {
       Await.until("all are told of", () -> isConfirmedBy(3));

@@ -72,14 +72,13 @@ class VoterCheckTest {
   private static MemberAnswer[] cluster(String members) {
     List<ConfigurationMember> all =
         Stream.of(members.split(" "))
-            .map(
-                word ->
-                    new ConfigurationMember(
-                        word.substring(0, 1),
-                        "h:" + word.charAt(0),
-                        word.contains("witness") ? 0 : 1,
-                        !word.contains("observer"),
-                        0))
+            .map(word ->
+                new ConfigurationMember(
+                    word.substring(0, 1),
+                    "h:" + word.charAt(0),
+                    word.contains("witness") ? 0 : 1,
+                    !word.contains("observer"),
+                    0))
             .toList();
     Configuration configuration = new Configuration(new ConfigurationId(4, 1), all);
     return Stream.of(members.split(" "))

@@ -80,13 +80,12 @@ public final class FullHeap {
     full.set(true);
     Thread.ofPlatform()
         .daemon()
-        .start(
-            () -> {
-              while (!Files.exists(sign)) {
-                LockSupport.parkNanos(PAUSE_NANOS);
-              }
-              fill();
-            });
+        .start(() -> {
+          while (!Files.exists(sign)) {
+            LockSupport.parkNanos(PAUSE_NANOS);
+          }
+          fill();
+        });
     Class.forName(COMMAND)
         .getMethod("main", String[].class)
         .invoke(null, (Object) words.toArray(String[]::new));

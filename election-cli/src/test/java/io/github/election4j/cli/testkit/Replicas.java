@@ -144,14 +144,13 @@ public final class Replicas implements AutoCloseable {
 
   private List<String> describe() {
     return running.stream()
-        .map(
-            each ->
-                "%s in term %d with %d members: %s"
-                    .formatted(
-                        each.status().role(),
-                        each.status().term(),
-                        each.status().members().size(),
-                        each.health().detail()))
+        .map(each ->
+            "%s in term %d with %d members: %s"
+                .formatted(
+                    each.status().role(),
+                    each.status().term(),
+                    each.status().members().size(),
+                    each.health().detail()))
         .distinct()
         .toList();
   }

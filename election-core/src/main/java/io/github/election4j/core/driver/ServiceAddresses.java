@@ -129,15 +129,14 @@ final class ServiceAddresses {
       CompletableFuture.completedFuture(new Envelope(host.members().self(), QUESTION, new byte[0]))
           .thenCompose(
               question -> host.exchange(Member.of(leader.id(), leader.address()), question))
-          .whenComplete(
-              (reply, failure) -> {
-                host.execute(permit::release);
-                if (failure == null) {
-                  address = addressIn(reply);
-                } else {
-                  host.execute(this::askLater);
-                }
-              });
+          .whenComplete((reply, failure) -> {
+            host.execute(permit::release);
+            if (failure == null) {
+              address = addressIn(reply);
+            } else {
+              host.execute(this::askLater);
+            }
+          });
     }
 
     /** An invalid reply counts as no address, and is final, because the leader would repeat it. */

@@ -128,19 +128,18 @@ final class LogQueue {
       return true;
     }
     CountDownLatch written = new CountDownLatch(1);
-    enqueue(
-        () -> {
-          try {
-            // The process may exit once the latch opens, so write the pending counts first.
-            writeCounts(withCounts);
-          } finally {
-            if (withCounts) {
-              flushedWithCounts = earlier;
-            }
-            flushed = earlier;
-            written.countDown();
-          }
-        });
+    enqueue(() -> {
+      try {
+        // The process may exit once the latch opens, so write the pending counts first.
+        writeCounts(withCounts);
+      } finally {
+        if (withCounts) {
+          flushedWithCounts = earlier;
+        }
+        flushed = earlier;
+        written.countDown();
+      }
+    });
     try {
       return written.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException interrupted) {

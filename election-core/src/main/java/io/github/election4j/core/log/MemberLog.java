@@ -128,12 +128,11 @@ public final class MemberLog {
         ? plain
         : IP_ADDRESS
             .matcher(plain)
-            .replaceAll(
-                found ->
-                    Matcher.quoteReplacement(
-                        names.containsKey(found.group())
-                            ? names.get(found.group()) + "/" + found.group()
-                            : found.group()));
+            .replaceAll(found ->
+                Matcher.quoteReplacement(
+                    names.containsKey(found.group())
+                        ? names.get(found.group()) + "/" + found.group()
+                        : found.group()));
   }
 
   /** The log thread calls {@code text} later, when the address may be another pod's. */

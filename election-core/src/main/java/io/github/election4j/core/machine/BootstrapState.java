@@ -178,9 +178,8 @@ record BootstrapState(
       return List.of();
     }
     List<NodeView.OtherFounders> result = new ArrayList<>(disagreements.size());
-    disagreements.forEach(
-        (peer, disagreement) ->
-            result.add(new NodeView.OtherFounders(peer, disagreement.differences())));
+    disagreements.forEach((peer, disagreement) ->
+        result.add(new NodeView.OtherFounders(peer, disagreement.differences())));
     return result;
   }
 }

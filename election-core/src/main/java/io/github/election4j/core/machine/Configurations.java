@@ -106,11 +106,10 @@ public final class Configurations {
   private static boolean hasSameFounder(Configuration list, ConfigurationMember founder) {
     return list.member(founder.id())
         .filter(same -> same.voter() == founder.voter() && same.isAt(founder.address()))
-        .filter(
-            same ->
-                !same.isIdentified()
-                    || !founder.isIdentified()
-                    || same.identity() == founder.identity())
+        .filter(same ->
+            !same.isIdentified()
+                || !founder.isIdentified()
+                || same.identity() == founder.identity())
         .isPresent();
   }
 

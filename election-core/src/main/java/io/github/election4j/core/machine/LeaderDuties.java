@@ -93,11 +93,10 @@ final class LeaderDuties {
     Configuration current = state.configuration();
     return current
         .withId(new ConfigurationId(state.term(), current.id().version()))
-        .mapMembers(
-            member ->
-                member.id().equals(state.self)
-                    ? state.withDeclaredPriority(member).withIdentity(state.sender().identity())
-                    : member);
+        .mapMembers(member ->
+            member.id().equals(state.self)
+                ? state.withDeclaredPriority(member).withIdentity(state.sender().identity())
+                : member);
   }
 
   /**
@@ -111,16 +110,15 @@ final class LeaderDuties {
     List<Ack> acks =
         votes.granted().stream()
             .sorted()
-            .map(
-                voter ->
-                    new Ack(
-                        voter,
-                        state.incarnations().incarnationOf(voter),
-                        round,
-                        nowNanos,
-                        ConfigurationId.NONE,
-                        nowNanos,
-                        grant))
+            .map(voter ->
+                new Ack(
+                    voter,
+                    state.incarnations().incarnationOf(voter),
+                    round,
+                    nowNanos,
+                    ConfigurationId.NONE,
+                    nowNanos,
+                    grant))
             .toList();
     return new ProgressTracker(List.of(round), round.number(), acks, nowNanos, Set.of());
   }

@@ -205,12 +205,11 @@ final class Outbox {
    * of commands. A {@code LeadershipLost} event is therefore never dropped.
    */
   void keepReports() {
-    effects.removeIf(
-        effect ->
-            !(effect instanceof Effect.Announce
-                || effect instanceof Effect.Publish
-                || effect instanceof Effect.HandOverEnded
-                || effect instanceof Effect.MembersProgress));
+    effects.removeIf(effect ->
+        !(effect instanceof Effect.Announce
+            || effect instanceof Effect.Publish
+            || effect instanceof Effect.HandOverEnded
+            || effect instanceof Effect.MembersProgress));
   }
 
   /** Drops all effects that wait for the disk, and refuses the waiting requests. */

@@ -76,9 +76,8 @@ record Promises(
   Promises released(Release release) {
     List<Promise> kept =
         outstanding.stream()
-            .filter(
-                promise ->
-                    promise.term != release.term() || !promise.holder.id().equals(release.leader()))
+            .filter(promise ->
+                promise.term != release.term() || !promise.holder.id().equals(release.leader()))
             .toList();
     return new Promises(kept, beforeRestartUntilNanos, beforeRestartLengthNanos);
   }

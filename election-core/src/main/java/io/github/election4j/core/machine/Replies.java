@@ -149,10 +149,9 @@ final class Replies {
     boolean wiped =
         state
             .member(peer.id())
-            .map(
-                member ->
-                    !senders.hasRecordedIdentity(member, peer)
-                        || reply.verdict() == Verdict.NOT_A_MEMBER)
+            .map(member ->
+                !senders.hasRecordedIdentity(member, peer)
+                    || reply.verdict() == Verdict.NOT_A_MEMBER)
             .orElse(false);
     if (wiped
         && state.role() instanceof Leader leading

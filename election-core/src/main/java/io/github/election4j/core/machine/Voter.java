@@ -182,12 +182,10 @@ final class Voter {
     boolean released =
         state
             .leader()
-            .flatMap(
-                contact ->
-                    release.filter(
-                        candidateRelease ->
-                            candidateRelease.leader().equals(contact.id())
-                                && candidateRelease.term() == contact.term()))
+            .flatMap(contact ->
+                release.filter(candidateRelease ->
+                    candidateRelease.leader().equals(contact.id())
+                        && candidateRelease.term() == contact.term()))
             .isPresent();
     if (released) {
       return Verdict.GRANTED;
@@ -379,10 +377,8 @@ final class Voter {
     boolean fromLeader =
         state
             .leader()
-            .map(
-                contact ->
-                    contact.term() == state.term()
-                        && contact.id().equals(request.release().leader()))
+            .map(contact ->
+                contact.term() == state.term() && contact.id().equals(request.release().leader()))
             .orElse(false);
     boolean ready = state.role() instanceof Follower && state.mayCampaign();
     boolean own =

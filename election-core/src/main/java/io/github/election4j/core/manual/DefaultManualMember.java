@@ -167,25 +167,23 @@ public final class DefaultManualMember implements ManualMember {
 
   @Override
   public void grant() {
-    change(
-        () -> {
-          requireOpen();
-          granted = true;
-          List<Runnable> due = List.copyOf(retries);
-          retries.clear();
-          due.forEach(Runnable::run);
-          leadIfPossible();
-        });
+    change(() -> {
+      requireOpen();
+      granted = true;
+      List<Runnable> due = List.copyOf(retries);
+      retries.clear();
+      due.forEach(Runnable::run);
+      leadIfPossible();
+    });
   }
 
   @Override
   public void lose() {
-    change(
-        () -> {
-          requireOpen();
-          granted = false;
-          end(false, "lose() was called");
-        });
+    change(() -> {
+      requireOpen();
+      granted = false;
+      end(false, "lose() was called");
+    });
   }
 
   @Override
@@ -234,11 +232,10 @@ public final class DefaultManualMember implements ManualMember {
     requireNonNull(successor, "successor");
     requireNonNull(timeout, "timeout");
     Leader next =
-        locked(
-            () -> {
-              requireLeader();
-              return successor.equals(id) ? leader.orElseThrow() : handOverTo(successor);
-            });
+        locked(() -> {
+          requireLeader();
+          return successor.equals(id) ? leader.orElseThrow() : handOverTo(successor);
+        });
     deliver();
     return next;
   }
@@ -324,14 +321,13 @@ public final class DefaultManualMember implements ManualMember {
 
   @Override
   public void eligible(boolean wanted) {
-    change(
-        () -> {
-          eligible = wanted;
-          if (!wanted && isLeader()) {
-            end(true, "the member is not eligible");
-          }
-          leadIfPossible();
-        });
+    change(() -> {
+      eligible = wanted;
+      if (!wanted && isLeader()) {
+        end(true, "the member is not eligible");
+      }
+      leadIfPossible();
+    });
   }
 
   @Override
@@ -346,18 +342,17 @@ public final class DefaultManualMember implements ManualMember {
 
   @Override
   public void close() {
-    change(
-        () -> {
-          if (!closed) {
-            closed = true;
-            changed.signalAll();
-            end(true, "the member is closed");
-            awaitWork();
-            launcher.close();
-            events.add(new ElectionEvent.Stopped(term, Optional.empty()));
-            stopped.countDown();
-          }
-        });
+    change(() -> {
+      if (!closed) {
+        closed = true;
+        changed.signalAll();
+        end(true, "the member is closed");
+        awaitWork();
+        launcher.close();
+        events.add(new ElectionEvent.Stopped(term, Optional.empty()));
+        stopped.countDown();
+      }
+    });
   }
 
   @Override
@@ -394,24 +389,23 @@ public final class DefaultManualMember implements ManualMember {
 
   @Override
   public ElectionStatus status() {
-    return locked(
-        () ->
-            new ElectionStatus(
-                id,
-                "default",
-                closed ? Role.CLOSED : isLeader() ? Role.LEADER : Role.FOLLOWER,
-                term,
-                leader,
-                isLeader(),
-                isLeader() ? LEASE : Duration.ZERO,
-                Optional.empty(),
-                ConfigurationId.FIRST,
-                members,
-                List.of(),
-                0,
-                Optional.empty(),
-                NO_COUNTS,
-                Optional.empty()));
+    return locked(() ->
+        new ElectionStatus(
+            id,
+            "default",
+            closed ? Role.CLOSED : isLeader() ? Role.LEADER : Role.FOLLOWER,
+            term,
+            leader,
+            isLeader(),
+            isLeader() ? LEASE : Duration.ZERO,
+            Optional.empty(),
+            ConfigurationId.FIRST,
+            members,
+            List.of(),
+            0,
+            Optional.empty(),
+            NO_COUNTS,
+            Optional.empty()));
   }
 
   @Override
@@ -443,11 +437,10 @@ public final class DefaultManualMember implements ManualMember {
   }
 
   private Registration register(Supplier<Registration> add) {
-    return locked(
-        () -> {
-          requireOpen();
-          return add.get();
-        });
+    return locked(() -> {
+      requireOpen();
+      return add.get();
+    });
   }
 
   @Override
@@ -491,11 +484,10 @@ public final class DefaultManualMember implements ManualMember {
   public Registration addListener(ElectionListener listener) {
     requireNonNull(listener, "listener");
     Subscription added = new Subscription(listener);
-    change(
-        () -> {
-          requireOpen();
-          listeners.add(added);
-        });
+    change(() -> {
+      requireOpen();
+      listeners.add(added);
+    });
     return added;
   }
 
@@ -503,16 +495,15 @@ public final class DefaultManualMember implements ManualMember {
   public List<Member> updateMembers(List<Member> wanted, Duration timeout) {
     requireNonNull(wanted, "members");
     requireNonNull(timeout, "timeout");
-    return locked(
-        () -> {
-          requireLeader();
-          List<?> faults = MembershipRules.faults(wanted, 1);
-          if (!faults.isEmpty()) {
-            throw new ElectionException("the members were not changed: " + faults);
-          }
-          members = wanted.stream().sorted(Comparator.comparing(Member::id)).toList();
-          return members;
-        });
+    return locked(() -> {
+      requireLeader();
+      List<?> faults = MembershipRules.faults(wanted, 1);
+      if (!faults.isEmpty()) {
+        throw new ElectionException("the members were not changed: " + faults);
+      }
+      members = wanted.stream().sorted(Comparator.comparing(Member::id)).toList();
+      return members;
+    });
   }
 
   @Override

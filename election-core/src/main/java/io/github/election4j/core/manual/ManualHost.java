@@ -124,14 +124,13 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
   @Override
   public void executeBlocking(String purpose, Runnable task) {
     countBlockingTasks(1);
-    workers.execute(
-        () -> {
-          try {
-            task.run();
-          } finally {
-            countBlockingTasks(-1);
-          }
-        });
+    workers.execute(() -> {
+      try {
+        task.run();
+      } finally {
+        countBlockingTasks(-1);
+      }
+    });
   }
 
   @Override

@@ -143,10 +143,8 @@ final class HealthCheck {
                   absent,
                   configuration.members().size(),
                   others.stream()
-                      .anyMatch(
-                          peer ->
-                              absent.contains(peer.member().id())
-                                  && peer.sinceContact().isPresent()))
+                      .anyMatch(peer ->
+                          absent.contains(peer.member().id()) && peer.sinceContact().isPresent()))
               + others.stream()
                   .filter(peer -> absent.contains(peer.member().id()))
                   .filter(
@@ -324,11 +322,10 @@ final class HealthCheck {
     if (configuration.members().isEmpty()) {
       return (forHowLong.isEmpty() ? "" : "No leader" + forHowLong + ". ")
           + progress()
-              .orElseGet(
-                  () ->
-                      replica
-                          ? "This replica has not joined a cluster."
-                          : OperatorMessages.joiner(commands, self.get()));
+              .orElseGet(() ->
+                  replica
+                      ? "This replica has not joined a cluster."
+                      : OperatorMessages.joiner(commands, self.get()));
     }
     if (view.leader().isPresent() && isOutsideConfiguration(view)) {
       return OperatorMessages.outsideConfiguration(commands, self.get(), view.leader().get());

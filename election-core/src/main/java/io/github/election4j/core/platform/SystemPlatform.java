@@ -58,12 +58,11 @@ public final class SystemPlatform implements Platform {
 
   @Override
   public DiskExecutor newDiskExecutor(ClassLoader loader) {
-    return diskExecutor(
-        body -> {
-          Thread made = newPlatformThread(STORE_THREAD, body);
-          made.setContextClassLoader(loader);
-          return made;
-        });
+    return diskExecutor(body -> {
+      Thread made = newPlatformThread(STORE_THREAD, body);
+      made.setContextClassLoader(loader);
+      return made;
+    });
   }
 
   @Override

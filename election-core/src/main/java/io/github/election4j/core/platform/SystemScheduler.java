@@ -186,18 +186,17 @@ final class SystemScheduler implements Scheduler {
 
   @Override
   public void executeBlocking(String name, ClassLoader loader, Runnable task) {
-    workers.execute(
-        () -> {
-          Thread worker = Thread.currentThread();
-          worker.setName(name);
-          worker.setContextClassLoader(loader);
-          try {
-            task.run();
-          } finally {
-            worker.setContextClassLoader(SystemScheduler.class.getClassLoader());
-            worker.setName(IDLE_WORKER);
-          }
-        });
+    workers.execute(() -> {
+      Thread worker = Thread.currentThread();
+      worker.setName(name);
+      worker.setContextClassLoader(loader);
+      try {
+        task.run();
+      } finally {
+        worker.setContextClassLoader(SystemScheduler.class.getClassLoader());
+        worker.setName(IDLE_WORKER);
+      }
+    });
   }
 
   @Override

@@ -122,15 +122,14 @@ public final class ThreadLimiter {
     Thread dispatcher = Thread.currentThread();
     Started started = new Started();
     job.threads()
-        .execute(
-            () -> {
-              try {
-                job.body().run();
-              } finally {
-                started.ended = true;
-                LockSupport.unpark(dispatcher);
-              }
-            });
+        .execute(() -> {
+          try {
+            job.body().run();
+          } finally {
+            started.ended = true;
+            LockSupport.unpark(dispatcher);
+          }
+        });
     started.sinceNanos = platform.nanoTime();
     return started;
   }

@@ -51,11 +51,10 @@ final class Parts {
   /** This replica's leader, while that leader says that its list omits this replica. */
   Optional<Member> leaderThatOmitsSelf(NodeStatus status, long nowNanos) {
     return Situation.leaderOf(status)
-        .filter(
-            leader ->
-                book.find(leader)
-                    .flatMap(contact -> contact.freshInquiry(nowNanos))
-                    .filter(Inquiry::saysUnlisted)
-                    .isPresent());
+        .filter(leader ->
+            book.find(leader)
+                .flatMap(contact -> contact.freshInquiry(nowNanos))
+                .filter(Inquiry::saysUnlisted)
+                .isPresent());
   }
 }

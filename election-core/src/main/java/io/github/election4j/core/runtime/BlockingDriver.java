@@ -150,10 +150,9 @@ final class BlockingDriver {
     String advice =
         current
             .leader()
-            .map(
-                known ->
-                    "ask the leader, '%s' at %s (term %d)"
-                        .formatted(known.id(), known.address(), known.term()))
+            .map(known ->
+                "ask the leader, '%s' at %s (term %d)"
+                    .formatted(known.id(), known.address(), known.term()))
             .orElse("no leader is known at the moment; try again later");
     throw new NotLeaderException(
         "member '%s' does not lead; its role is %s: %s"

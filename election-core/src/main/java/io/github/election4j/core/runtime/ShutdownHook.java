@@ -86,16 +86,15 @@ final class ShutdownHook {
   private void run() {
     List<Election> closing = new ArrayList<>();
     Deadline startDeadline = Deadline.after(SystemPlatform.INSTANCE, START_TIMEOUT);
-    members.forEach(
-        (member, entry) -> {
-          // A state machine that has not started treats a close as a broken invariant.
-          if (BlockingDriver.awaitUninterruptibly(entry.startEnded(), startDeadline)
-              && !entry.staysOpen().getAsBoolean()) {
-            Thread.currentThread().setContextClassLoader(entry.loader().orElse(null));
-            member.beginClose();
-            closing.add(member);
-          }
-        });
+    members.forEach((member, entry) -> {
+      // A state machine that has not started treats a close as a broken invariant.
+      if (BlockingDriver.awaitUninterruptibly(entry.startEnded(), startDeadline)
+          && !entry.staysOpen().getAsBoolean()) {
+        Thread.currentThread().setContextClassLoader(entry.loader().orElse(null));
+        member.beginClose();
+        closing.add(member);
+      }
+    });
     closing.forEach(Election::close);
   }
 }

@@ -74,14 +74,13 @@ public record StatusQueries(PublishedView published, Monitor monitor, GroupDrive
         Math.min(remainingNanos, WireLimits.MAX_PROMISE_NANOS),
         view.cluster()
             .configuration()
-            .mapMembers(
-                member ->
-                    new ConfigurationMember(
-                        member.id(),
-                        showAddresses ? member.address() : "",
-                        monitor.priorityOf(member),
-                        member.voter(),
-                        ConfigurationMember.UNKNOWN_IDENTITY)));
+            .mapMembers(member ->
+                new ConfigurationMember(
+                    member.id(),
+                    showAddresses ? member.address() : "",
+                    monitor.priorityOf(member),
+                    member.voter(),
+                    ConfigurationMember.UNKNOWN_IDENTITY)));
   }
 
   /** How this member sees the others. */
@@ -127,9 +126,8 @@ public record StatusQueries(PublishedView published, Monitor monitor, GroupDrive
         new PeerReport.Contact(
             nanos(peer.sinceContact()), nanos(peer.roundTrip().map(RoundTrip::latest))),
         peer.trouble()
-            .map(
-                trouble ->
-                    OperatorMessages.truncate(trouble.detail(), PeerReport.MAX_TROUBLE_BYTES)),
+            .map(trouble ->
+                OperatorMessages.truncate(trouble.detail(), PeerReport.MAX_TROUBLE_BYTES)),
         peer.trouble().filter(trouble -> trouble.kind() == Kind.OTHER_DISK).isPresent());
   }
 

@@ -217,18 +217,14 @@ final class RunRecorder {
    */
   void onRemoved(String name, long term) {
     leaderOf(term)
-        .ifPresent(
-            leader ->
-                store
-                    .find(name)
-                    .ifPresent(
-                        record ->
-                            leader.write(
-                                record.with(
-                                    record
-                                        .plan()
-                                        .covering(record.plan().covered(), Optional.empty())),
-                                true)));
+        .ifPresent(leader ->
+            store
+                .find(name)
+                .ifPresent(record ->
+                    leader.write(
+                        record.with(
+                            record.plan().covering(record.plan().covered(), Optional.empty())),
+                        true)));
   }
 
   private static boolean isRunning(JobRecord record, StartedRun run) {

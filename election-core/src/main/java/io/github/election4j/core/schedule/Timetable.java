@@ -129,11 +129,10 @@ public final class Timetable {
   /** Removes a job. If a run of the job is under way, {@link #onRunEnded} must still be called. */
   public void remove(String name) {
     JobState job = requireNonNull(jobs.remove(name));
-    tenure.ifPresent(
-        own -> {
-          own.withdraw(job);
-          recorder.onRemoved(name, own.term);
-        });
+    tenure.ifPresent(own -> {
+      own.withdraw(job);
+      recorder.onRemoved(name, own.term);
+    });
   }
 
   /** Starts scheduling jobs, because this member has become the active leader in {@code term}. */
@@ -156,11 +155,10 @@ public final class Timetable {
    * interrupted.
    */
   public void beginHandOver(long nowNanos, long interruptNanos) {
-    tenure.ifPresent(
-        own -> {
-          own.handOver = Optional.of(new JobHandOver(own, own.runs, nowNanos, interruptNanos));
-          own.lacking.pauseTicksUntil(nowNanos);
-        });
+    tenure.ifPresent(own -> {
+      own.handOver = Optional.of(new JobHandOver(own, own.runs, nowNanos, interruptNanos));
+      own.lacking.pauseTicksUntil(nowNanos);
+    });
   }
 
   /** Reports that the hand-over is now waiting only for the scheduled runs of this leadership. */
@@ -316,11 +314,8 @@ public final class Timetable {
       store
           .find(name)
           .filter(record -> !jobs.containsKey(name) && replication.writer().isPresent())
-          .ifPresent(
-              record ->
-                  record
-                      .nextTick()
-                      .ifPresent(tick -> planner.orElseThrow().lapse(record, tick, now)));
+          .ifPresent(record ->
+              record.nextTick().ifPresent(tick -> planner.orElseThrow().lapse(record, tick, now)));
     }
 
     private void updateStall(OptionalLong latest, Now now) {

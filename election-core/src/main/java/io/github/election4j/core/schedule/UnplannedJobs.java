@@ -55,22 +55,21 @@ final class UnplannedJobs {
     overdue = new HashMap<>();
     for (JobState job : jobs) {
       job.unplannedTick(store.find(job.name), job.added(now))
-          .ifPresent(
-              tick -> {
-                int earlier = before.getOrDefault(job, 0);
-                // The record may be missing only because the leader is silent or not active yet.
-                int step = earlier == 1 && !replication.isConfirmed() ? 0 : 1;
-                int scans = tick.isAfter(now.wall()) ? 0 : earlier + step;
-                overdue.put(job, scans);
-                if (scans == 2) {
-                  String detail =
-                      "is overdue since "
-                          + tick
-                          + ", because the leader does not have the job. Schedule it on every"
-                          + " member that can lead.";
-                  log.report(new JobEvent(JobEvent.Kind.UNKNOWN_TO_LEADER, job.name, tick, detail));
-                }
-              });
+          .ifPresent(tick -> {
+            int earlier = before.getOrDefault(job, 0);
+            // The record may be missing only because the leader is silent or not active yet.
+            int step = earlier == 1 && !replication.isConfirmed() ? 0 : 1;
+            int scans = tick.isAfter(now.wall()) ? 0 : earlier + step;
+            overdue.put(job, scans);
+            if (scans == 2) {
+              String detail =
+                  "is overdue since "
+                      + tick
+                      + ", because the leader does not have the job. Schedule it on every"
+                      + " member that can lead.";
+              log.report(new JobEvent(JobEvent.Kind.UNKNOWN_TO_LEADER, job.name, tick, detail));
+            }
+          });
     }
     if (overdue.containsValue(1)) {
       replication.askLeader();

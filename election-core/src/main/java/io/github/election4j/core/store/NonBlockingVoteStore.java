@@ -105,24 +105,22 @@ public interface NonBlockingVoteStore extends VoteStore {
 
     @Override
     public CompletableFuture<Long> saveLater(VoteRecord record) {
-      return thread.submit(
-          () -> {
-            long since = clock.nanoTime();
-            store.save(record);
-            return clock.nanoTime() - since;
-          });
+      return thread.submit(() -> {
+        long since = clock.nanoTime();
+        store.save(record);
+        return clock.nanoTime() - since;
+      });
     }
 
     @Override
     public CompletableFuture<Void> closeLater() {
       return thread
-          .<Void>submit(
-              () -> {
-                try (thread) {
-                  store.close();
-                }
-                return null;
-              })
+          .<Void>submit(() -> {
+            try (thread) {
+              store.close();
+            }
+            return null;
+          })
           .exceptionally(closedBefore -> null);
     }
   }

@@ -93,17 +93,16 @@ final class SharedDirectory {
    * @throws RejectedExecutionException if the directory is already closed
    */
   <T> T call(Action<T> action) throws IOException {
-    return thread.call(
-        () -> {
-          if (closed) {
-            throw new RejectedExecutionException();
-          }
-          try {
-            return action.apply(this);
-          } finally {
-            closeIfUnused();
-          }
-        });
+    return thread.call(() -> {
+      if (closed) {
+        throw new RejectedExecutionException();
+      }
+      try {
+        return action.apply(this);
+      } finally {
+        closeIfUnused();
+      }
+    });
   }
 
   Optional<VoteRecord> load(String group) throws IOException {
@@ -122,14 +121,12 @@ final class SharedDirectory {
   CompletableFuture<Void> deregister(String group) {
     return records
         .close(group)
-        .thenCompose(
-            saved ->
-                thread.submit(
-                    () -> {
-                      groups.remove(group);
-                      closeIfUnused();
-                      return null;
-                    }));
+        .thenCompose(saved ->
+            thread.submit(() -> {
+              groups.remove(group);
+              closeIfUnused();
+              return null;
+            }));
   }
 
   /** Registers an election, and creates the vote file if there is none. */

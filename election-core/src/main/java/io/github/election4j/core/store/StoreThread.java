@@ -38,14 +38,13 @@ final class StoreThread implements Executor, AutoCloseable {
   <T> CompletableFuture<T> submit(Callable<T> action) {
     CompletableFuture<T> result = new CompletableFuture<>();
     try {
-      executor.execute(
-          () -> {
-            try {
-              result.complete(action.call());
-            } catch (Throwable failure) {
-              result.completeExceptionally(failure);
-            }
-          });
+      executor.execute(() -> {
+        try {
+          result.complete(action.call());
+        } catch (Throwable failure) {
+          result.completeExceptionally(failure);
+        }
+      });
     } catch (RejectedExecutionException closed) {
       result.completeExceptionally(closed);
     }

@@ -51,10 +51,9 @@ public final class CallTrigger {
     } catch (LinkageError permanent) {
       // The call may have acquired the job's name, which would block the job's ticks for good.
       // In a task of the host, the error fails the member: see WorkHost.guard.
-      host.execute(
-          () -> {
-            throw permanent;
-          });
+      host.execute(() -> {
+        throw permanent;
+      });
       throw permanent;
     }
     if (begun.isEmpty()) {

@@ -209,12 +209,8 @@ final class Outcomes {
     Stream<String> schedules =
         failedSchedules.entrySet().stream()
             .filter(each -> isPresent(each.getValue()))
-            .map(
-                each ->
-                    "the schedule of job '"
-                        + each.getKey()
-                        + "'"
-                        + describe(each.getValue().type()));
+            .map(each ->
+                "the schedule of job '" + each.getKey() + "'" + describe(each.getValue().type()));
     List<String> all =
         Stream.concat(
                 stuck.stream().map(run -> "job '" + run.name() + "' is stuck").sorted(),

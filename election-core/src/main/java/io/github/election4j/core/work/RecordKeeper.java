@@ -123,22 +123,20 @@ final class RecordKeeper {
   CompletableFuture<Envelope> answer(Envelope request) {
     markInUse();
     CompletableFuture<Envelope> reply = new CompletableFuture<>();
-    worker.submit(
-        () -> {
-          try {
-            RecordMessage message = RecordCodec.decode(request);
-            Members members = update(host.now());
-            if (!members.isGenuine(request.sender(), RecordCodec.identityIn(request))) {
-              throw new IOException(
-                  "the envelope lacks the identity of member " + request.sender());
-            }
-            reply.complete(
-                RecordCodec.encode(
-                    members.self(), 0, replication.answer(request.sender(), message, members)));
-          } catch (IOException | RuntimeException refused) {
-            reply.completeExceptionally(refused);
-          }
-        });
+    worker.submit(() -> {
+      try {
+        RecordMessage message = RecordCodec.decode(request);
+        Members members = update(host.now());
+        if (!members.isGenuine(request.sender(), RecordCodec.identityIn(request))) {
+          throw new IOException("the envelope lacks the identity of member " + request.sender());
+        }
+        reply.complete(
+            RecordCodec.encode(
+                members.self(), 0, replication.answer(request.sender(), message, members)));
+      } catch (IOException | RuntimeException refused) {
+        reply.completeExceptionally(refused);
+      }
+    });
     return reply;
   }
 

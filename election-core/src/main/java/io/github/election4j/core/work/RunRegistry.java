@@ -129,9 +129,8 @@ final class RunRegistry {
   /** Returns this registry's runs on the calling thread, outermost first. */
   Stream<Run> currentRuns() {
     return launcher.currentRuns().stream()
-        .flatMap(
-            each ->
-                each instanceof Run run && run.belongsTo(this) ? Stream.of(run) : Stream.empty());
+        .flatMap(each ->
+            each instanceof Run run && run.belongsTo(this) ? Stream.of(run) : Stream.empty());
   }
 
   private void deliverInterrupts(Queue<Run> pending) {

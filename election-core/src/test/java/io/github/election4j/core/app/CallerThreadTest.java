@@ -101,16 +101,15 @@ class CallerThreadTest {
     AtomicBoolean delivering = new AtomicBoolean();
     AtomicBoolean returned = new AtomicBoolean();
     FutureTask<Boolean> leftInterrupted =
-        new FutureTask<>(
-            () -> {
-              Borrowed run = borrow();
-              Thread interrupter = Thread.ofPlatform().daemon().start(run::interrupt);
-              Await.until("the delivery has begun", delivering::get);
-              run.giveBack();
-              returned.set(true);
-              Await.until("the delivery has ended", () -> !interrupter.isAlive());
-              return Thread.interrupted();
-            });
+        new FutureTask<>(() -> {
+          Borrowed run = borrow();
+          Thread interrupter = Thread.ofPlatform().daemon().start(run::interrupt);
+          Await.until("the delivery has begun", delivering::get);
+          run.giveBack();
+          returned.set(true);
+          Await.until("the delivery has ended", () -> !interrupter.isAlive());
+          return Thread.interrupted();
+        });
     new Thread(leftInterrupted) {
       @Override
       public void interrupt() {
@@ -134,19 +133,18 @@ class CallerThreadTest {
     Thread interrupter =
         Thread.ofPlatform()
             .daemon()
-            .start(
-                () -> {
-                  try {
-                    for (int round = 0; round < ROUNDS; round++) {
-                      Borrowed run = runs.take();
-                      taken.incrementAndGet();
-                      run.interrupt();
-                      done.incrementAndGet();
-                    }
-                  } catch (InterruptedException unexpected) {
-                    throw new AssertionError(unexpected);
-                  }
-                });
+            .start(() -> {
+              try {
+                for (int round = 0; round < ROUNDS; round++) {
+                  Borrowed run = runs.take();
+                  taken.incrementAndGet();
+                  run.interrupt();
+                  done.incrementAndGet();
+                }
+              } catch (InterruptedException unexpected) {
+                throw new AssertionError(unexpected);
+              }
+            });
     int stray = 0;
     for (int round = 1; round <= ROUNDS; round++) {
       Borrowed run = borrow();

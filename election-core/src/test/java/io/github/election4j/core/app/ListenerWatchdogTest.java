@@ -174,13 +174,12 @@ class ListenerWatchdogTest {
     Semaphore observing = new Semaphore(0);
     events.startObservers(
         List.of(any -> (at, seen) -> observing.acquireUninterruptibly()), election);
-    events.addListener(
-        (at, event) -> {
-          if (event instanceof LeadershipGained) {
-            election.resign(Await.TIMEOUT);
-          }
-          blockInGain(at, event);
-        });
+    events.addListener((at, event) -> {
+      if (event instanceof LeadershipGained) {
+        election.resign(Await.TIMEOUT);
+      }
+      blockInGain(at, event);
+    });
     dispatch(new LeadershipGained(1));
     Await.until("both block", () -> inResign.hasQueuedThreads() && observing.hasQueuedThreads());
     dispatch(new LeadershipLost(1, "on purpose"));
@@ -207,14 +206,13 @@ class ListenerWatchdogTest {
             .transport("inmemory")
             .timing(ElectionSettings.Timing.LOCAL)
             .volatileVotes()
-            .listener(
-                (at, event) -> {
-                  if (event instanceof LeadershipGained) {
-                    works.countDown();
-                    assertThrows(InterruptedException.class, proceed::acquire);
-                    flags.add(true);
-                  }
-                })
+            .listener((at, event) -> {
+              if (event instanceof LeadershipGained) {
+                works.countDown();
+                assertThrows(InterruptedException.class, proceed::acquire);
+                flags.add(true);
+              }
+            })
             .start()) {
       works.await();
       election.eligible(false);

@@ -49,11 +49,10 @@ class ListenersTest {
 
   private Recorder heldBackBy(CountDownLatch release) {
     Recorder told = new Recorder();
-    listeners.addListener(
-        (at, event) -> {
-          release.await();
-          told.onEvent(at, event);
-        });
+    listeners.addListener((at, event) -> {
+      release.await();
+      told.onEvent(at, event);
+    });
     return told;
   }
 
@@ -92,16 +91,15 @@ class ListenersTest {
   @DisplayName("A listener that throws still receives the next event")
   void throwing() {
     Recorder told = new Recorder();
-    listeners.addListener(
-        (at, event) -> {
-          told.onEvent(at, event);
-          switch ((int) event.term()) {
-            case 1 -> throw new Exception("on purpose");
-            case 2 -> throw new AssertionError("on purpose");
-            case 3 -> throw new StackOverflowError("on purpose");
-            default -> Thread.currentThread().interrupt();
-          }
-        });
+    listeners.addListener((at, event) -> {
+      told.onEvent(at, event);
+      switch ((int) event.term()) {
+        case 1 -> throw new Exception("on purpose");
+        case 2 -> throw new AssertionError("on purpose");
+        case 3 -> throw new StackOverflowError("on purpose");
+        default -> Thread.currentThread().interrupt();
+      }
+    });
     List<ElectionEvent> events = terms(5);
     events.forEach(this::deliver);
     awaitEvents(told, events);
@@ -134,11 +132,10 @@ class ListenersTest {
     CountDownLatch release = new CountDownLatch(1);
     Recorder told = new Recorder();
     Registration registration =
-        listeners.addListener(
-            (at, event) -> {
-              told.onEvent(at, event);
-              release.await();
-            });
+        listeners.addListener((at, event) -> {
+          told.onEvent(at, event);
+          release.await();
+        });
     terms(2).forEach(this::deliver);
     Await.until("it works on the first event", () -> told.events().size() == 1);
     registration.close();
@@ -154,11 +151,10 @@ class ListenersTest {
     AtomicReference<Registration> self = new AtomicReference<>();
     Recorder told = new Recorder();
     self.set(
-        listeners.addListener(
-            (at, event) -> {
-              told.onEvent(at, event);
-              self.get().close();
-            }));
+        listeners.addListener((at, event) -> {
+          told.onEvent(at, event);
+          self.get().close();
+        }));
     terms(2).forEach(this::deliver);
     Await.until("only the other listener is left", () -> threads.running().size() == 1);
     assertEquals(1, told.events().size());

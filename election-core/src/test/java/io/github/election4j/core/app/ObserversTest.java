@@ -184,11 +184,10 @@ class ObserversTest {
           + " receives leadership gains and losses")
   void leftOut() {
     CountDownLatch release = new CountDownLatch(1);
-    begin(
-        election -> {
-          release.await();
-          return observed;
-        });
+    begin(election -> {
+      release.await();
+      return observed;
+    });
     int extra = 10;
     for (int term = 0; term < Subscriber.MAX_QUEUED + extra; term++) {
       observers.observe(write(term));
@@ -219,12 +218,11 @@ class ObserversTest {
       "An ElectionObserver can close the Election that it observes without a deadlock, and is"
           + " closed afterwards")
   void closesItsElection() {
-    begin(
-        election -> {
-          threads.untrackIf(Thread.currentThread()::equals);
-          threads.shutdown();
-          return observed;
-        });
+    begin(election -> {
+      threads.untrackIf(Thread.currentThread()::equals);
+      threads.shutdown();
+      return observed;
+    });
     Await.until("the election has ended", () -> threads.terminated().isDone());
     tell(END);
     observers.close();

@@ -39,14 +39,13 @@ class PendingCommandsTest {
     // A stored promise keeps the restarted leader from changing its members for a second.
     a.restore(
         a.disk()
-            .map(
-                old ->
-                    new VoteRecord(
-                        old.ballot(),
-                        old.configuration(),
-                        Duration.ofSeconds(1).toNanos(),
-                        old.incarnation(),
-                        old.identity())));
+            .map(old ->
+                new VoteRecord(
+                    old.ballot(),
+                    old.configuration(),
+                    Duration.ofSeconds(1).toNanos(),
+                    old.incarnation(),
+                    old.identity())));
     a.restart();
     CompletableFuture<MembersProgress> earlier = propose(A);
     cluster.pass(Duration.ofMillis(10));

@@ -27,13 +27,12 @@ class BootstrapOptionsTest {
     return Configurations.bootstrap(
         letters
             .chars()
-            .mapToObj(
-                letter -> {
-                  String id = Character.toString(Character.toLowerCase(letter));
-                  return Character.isLowerCase(letter)
-                      ? Member.of(id, id)
-                      : new Member(id, id, 0, false);
-                })
+            .mapToObj(letter -> {
+              String id = Character.toString(Character.toLowerCase(letter));
+              return Character.isLowerCase(letter)
+                  ? Member.of(id, id)
+                  : new Member(id, id, 0, false);
+            })
             .toList());
   }
 

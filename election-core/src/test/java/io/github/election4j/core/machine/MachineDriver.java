@@ -326,11 +326,10 @@ final class MachineDriver {
     Configuration known =
         configuration()
             .withId(new ConfigurationId(configurationId().term(), configurationId().version() + 1))
-            .mapMembers(
-                member ->
-                    List.of(ids).contains(member.id())
-                        ? member.withIdentity(identityOf(member.id()))
-                        : member);
+            .mapMembers(member ->
+                List.of(ids).contains(member.id())
+                    ? member.withIdentity(identityOf(member.id()))
+                    : member);
     String bringer = others().getLast();
     request(new PeerRequest.PreVoteRequest(header(bringer, term()), term() + 1, known));
     return this;

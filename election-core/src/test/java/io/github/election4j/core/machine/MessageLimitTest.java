@@ -60,10 +60,9 @@ class MessageLimitTest {
     Configuration before = leader.configuration();
     boolean refused =
         leader.step(new Input.MembersProposed(MachineDriver.membersOf(ids))).stream()
-            .anyMatch(
-                effect ->
-                    effect instanceof Effect.MembersProgress progress
-                        && progress.outcome() == Effect.MembersOutcome.REFUSED);
+            .anyMatch(effect ->
+                effect instanceof Effect.MembersProgress progress
+                    && progress.outcome() == Effect.MembersOutcome.REFUSED);
     assertEquals(refused, before.equals(leader.configuration()));
     return refused;
   }

@@ -30,9 +30,8 @@ class MoveTest {
     a.step(
         new Input.MembersProposed(
             a.members().stream()
-                .map(
-                    one ->
-                        Member.of(one.id(), one.id() + (movers.contains(one.id()) ? ":2" : ":1")))
+                .map(one ->
+                    Member.of(one.id(), one.id() + (movers.contains(one.id()) ? ":2" : ":1")))
                 .toList()));
   }
 

@@ -464,12 +464,11 @@ final class ScenarioCommands {
     private void endQuestion() {
       Optional<Question> ended = question;
       question = Optional.empty();
-      ended.ifPresent(
-          asked ->
-              say(
-                  asked.nowNanos(),
-                  asked.asking(),
-                  "asks %s: %s".formatted(String.join(", ", asked.asked()), asked.words())));
+      ended.ifPresent(asked ->
+          say(
+              asked.nowNanos(),
+              asked.asking(),
+              "asks %s: %s".formatted(String.join(", ", asked.asked()), asked.words())));
     }
 
     private static String word(Enum<?> outcome) {

@@ -54,19 +54,18 @@ class StrangersTest {
       "After refusing many requests, a node behaves exactly as if it had never received them")
   void refusedChangesNothing() {
     LongStream.rangeClosed(1, 200)
-        .forEach(
-            seed -> {
-              MachineDriver attacked = following();
-              MachineDriver like = following();
-              SplittableRandom random = new SplittableRandom(seed);
-              for (int message = 0; message < 20; message++) {
-                PeerRequest request = anyRequest(random, attacked);
-                PeerReply reply = attacked.request(request, STRANGER);
-                Verdict verdict = reply.header().verdict();
-                assertTrue(REFUSALS.contains(verdict), () -> seed + ": " + request + verdict);
-              }
-              assertEquals(afterwards(like), afterwards(attacked), () -> "seed " + seed);
-            });
+        .forEach(seed -> {
+          MachineDriver attacked = following();
+          MachineDriver like = following();
+          SplittableRandom random = new SplittableRandom(seed);
+          for (int message = 0; message < 20; message++) {
+            PeerRequest request = anyRequest(random, attacked);
+            PeerReply reply = attacked.request(request, STRANGER);
+            Verdict verdict = reply.header().verdict();
+            assertTrue(REFUSALS.contains(verdict), () -> seed + ": " + request + verdict);
+          }
+          assertEquals(afterwards(like), afterwards(attacked), () -> "seed " + seed);
+        });
   }
 
   private static PeerRequest anyRequest(SplittableRandom random, MachineDriver a) {

@@ -80,12 +80,11 @@ class ManualElectionTest {
       "A ManualElection delivers events in order, even if a listener triggers the next event")
   void events() {
     List<ElectionEvent> seen = new CopyOnWriteArrayList<>();
-    election.addListener(
-        (at, event) -> {
-          if (event instanceof ElectionEvent.LeadershipGained) {
-            election.close();
-          }
-        });
+    election.addListener((at, event) -> {
+      if (event instanceof ElectionEvent.LeadershipGained) {
+        election.close();
+      }
+    });
     election.addListener((at, event) -> seen.add(event));
     election.grant();
     assertEquals(
@@ -142,14 +141,13 @@ class ManualElectionTest {
     election.grant();
     CountDownLatch begun = new CountDownLatch(1);
     FutureTask<Boolean> call =
-        new FutureTask<>(
-            () ->
-                election.runJobIfLeader(
-                    "report",
-                    leadership -> {
-                      begun.countDown();
-                      work(leadership);
-                    }));
+        new FutureTask<>(() ->
+            election.runJobIfLeader(
+                "report",
+                leadership -> {
+                  begun.countDown();
+                  work(leadership);
+                }));
     Thread.ofPlatform().start(call);
     begun.await();
     election.lose();
@@ -184,14 +182,13 @@ class ManualElectionTest {
       "A ManualElection does not restart a task until the task's run from an earlier term has"
           + " ended")
   void oneRunAtATime() {
-    election.whileLeader(
-        leadership -> {
-          if (leadership.term() == 1) {
-            election.resign(Duration.ZERO);
-            election.grant();
-          }
-          ends.add("term " + leadership.term());
-        });
+    election.whileLeader(leadership -> {
+      if (leadership.term() == 1) {
+        election.resign(Duration.ZERO);
+        election.grant();
+      }
+      ends.add("term " + leadership.term());
+    });
     election.grant();
     Await.until("it has run in both terms", () -> ends.equals(List.of("term 1", "term 3")));
   }

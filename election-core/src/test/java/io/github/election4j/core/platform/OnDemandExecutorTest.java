@@ -76,12 +76,11 @@ class OnDemandExecutorTest {
   void afterFailure() throws Exception {
     OnDemandExecutor executor = executor(limiter(1, NEVER), THREADS);
     CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
-    executor.execute(
-        () -> {
-          executor.execute(() -> interrupted.complete(Thread.interrupted()));
-          Thread.currentThread().interrupt();
-          throw new AssertionError("on purpose");
-        });
+    executor.execute(() -> {
+      executor.execute(() -> interrupted.complete(Thread.interrupted()));
+      Thread.currentThread().interrupt();
+      throw new AssertionError("on purpose");
+    });
     assertFalse(interrupted.get(20, TimeUnit.SECONDS));
   }
 
@@ -95,11 +94,10 @@ class OnDemandExecutorTest {
     AtomicInteger begun = new AtomicInteger();
     for (int i = 0; i < 20; i++) {
       executor(limiter, THREADS)
-          .execute(
-              () -> {
-                begun.incrementAndGet();
-                proceed.acquireUninterruptibly();
-              });
+          .execute(() -> {
+            begun.incrementAndGet();
+            proceed.acquireUninterruptibly();
+          });
     }
     for (int ended = 0; ended < 20; ended++) {
       int expected = Math.min(20, ended + 3);

@@ -80,11 +80,10 @@ class SystemSchedulerTest {
     Runnable write = () -> order.add("write");
     Queue<Runnable> due = new ArrayDeque<>();
     for (String election : List.of("a", "b", "c")) {
-      due.add(
-          () -> {
-            order.add(election);
-            Turn.atEnd(write);
-          });
+      due.add(() -> {
+        order.add(election);
+        Turn.atEnd(write);
+      });
     }
     new TaskBatch(due).run(due.remove());
   }

@@ -135,11 +135,10 @@ abstract class PlayedReplicas {
   /** The inquiries that the policy has sent to an address. */
   List<Inquiry> sentTo(char letter) {
     return actions.stream()
-        .flatMap(
-            action ->
-                action instanceof Decision.Ask ask && ask.peer().equals(member(letter))
-                    ? Inquiry.decode(ask.request()).stream()
-                    : Stream.empty())
+        .flatMap(action ->
+            action instanceof Decision.Ask ask && ask.peer().equals(member(letter))
+                ? Inquiry.decode(ask.request()).stream()
+                : Stream.empty())
         .toList();
   }
 
@@ -163,12 +162,11 @@ abstract class PlayedReplicas {
         ORIGIN,
         members
             .chars()
-            .mapToObj(
-                letter -> {
-                  String id = Character.toString(Character.toLowerCase(letter));
-                  return new ConfigurationMember(
-                      id, id, 1, Character.isLowerCase(letter), -id.charAt(0));
-                })
+            .mapToObj(letter -> {
+              String id = Character.toString(Character.toLowerCase(letter));
+              return new ConfigurationMember(
+                  id, id, 1, Character.isLowerCase(letter), -id.charAt(0));
+            })
             .toList());
   }
 
@@ -192,11 +190,10 @@ abstract class PlayedReplicas {
     Map<String, NodeStatus.Follower> followers = new HashMap<>();
     answering
         .chars()
-        .forEach(
-            letter ->
-                followers.put(
-                    Character.toString(letter),
-                    new NodeStatus.Follower(nowNanos, ineligible.indexOf(letter) < 0)));
+        .forEach(letter ->
+            followers.put(
+                Character.toString(letter),
+                new NodeStatus.Follower(nowNanos, ineligible.indexOf(letter) < 0)));
     return new NodeStatus(
         sender('a'),
         5,
@@ -267,10 +264,9 @@ abstract class PlayedReplicas {
       }
     }
     StringBuilder text = new StringBuilder();
-    members.forEach(
-        each ->
-            text.append(
-                each.voter() ? each.id().charAt(0) : Character.toUpperCase(each.id().charAt(0))));
+    members.forEach(each ->
+        text.append(
+            each.voter() ? each.id().charAt(0) : Character.toUpperCase(each.id().charAt(0))));
     return text.toString();
   }
 

@@ -363,11 +363,10 @@ class PodsTest extends PlayedReplicas {
 
   private List<Optional<String>> successors() {
     return actions.stream()
-        .flatMap(
-            action ->
-                action instanceof Decision.Submit(Input.ResignRequested resign)
-                    ? Stream.of(resign.successor())
-                    : Stream.empty())
+        .flatMap(action ->
+            action instanceof Decision.Submit(Input.ResignRequested resign)
+                ? Stream.of(resign.successor())
+                : Stream.empty())
         .distinct()
         .toList();
   }

@@ -153,16 +153,15 @@ class ReplicaPolicyTest extends PlayedReplicas {
     listed = "abc";
     long hourMillis = 3_600_000;
     Map.of('b', ofB, 'c', ofC)
-        .forEach(
-            (letter, hours) ->
-                reports(
-                    letter,
-                    Report.State.STARTING,
-                    Configuration.UNKNOWN_ORIGIN,
-                    Optional.empty(),
-                    () ->
-                        new ReportDetails(
-                            0, 0, wallMillis() + hours * hourMillis, false, 0, Optional.empty())));
+        .forEach((letter, hours) ->
+            reports(
+                letter,
+                Report.State.STARTING,
+                Configuration.UNKNOWN_ORIGIN,
+                Optional.empty(),
+                () ->
+                    new ReportDetails(
+                        0, 0, wallMillis() + hours * hourMillis, false, 0, Optional.empty())));
     search(1);
     long offsetMillis = policy.firstTermMillis(cluster(founders), wallMillis(), now) - wallMillis();
     assertTrue(Math.abs(offsetMillis - median * hourMillis) <= 1, offsetMillis + " ms");

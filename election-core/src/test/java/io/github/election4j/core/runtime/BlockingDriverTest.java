@@ -46,18 +46,17 @@ class BlockingDriverTest {
     CountDownLatch testing = new CountDownLatch(1);
     AtomicBoolean released = new AtomicBoolean();
     FutureTask<Optional<NodeView>> seen =
-        new FutureTask<>(
-            () ->
-                blocking.awaitView(
-                    view -> {
-                      testing.countDown();
-                      // Spins, because parking would use up the wake-up that is under test.
-                      while (!released.get()) {
-                        Thread.onSpinWait();
-                      }
-                      return view.role() == Role.PRE_CANDIDATE;
-                    },
-                    after(Duration.ofDays(1))));
+        new FutureTask<>(() ->
+            blocking.awaitView(
+                view -> {
+                  testing.countDown();
+                  // Spins, because parking would use up the wake-up that is under test.
+                  while (!released.get()) {
+                    Thread.onSpinWait();
+                  }
+                  return view.role() == Role.PRE_CANDIDATE;
+                },
+                after(Duration.ofDays(1))));
     Thread.ofPlatform().start(seen);
     testing.await();
 

@@ -114,10 +114,8 @@ public final class Clusters {
   public static InMemoryCluster calm(int size, Map<String, Recorder> recorders) {
     return InMemoryCluster.builder()
         .members(size)
-        .each(
-            (id, builder) ->
-                configure(builder, CALM)
-                    .listener(recorders.computeIfAbsent(id, key -> new Recorder())))
+        .each((id, builder) ->
+            configure(builder, CALM).listener(recorders.computeIfAbsent(id, key -> new Recorder())))
         .start();
   }
 
@@ -160,9 +158,8 @@ public final class Clusters {
   static boolean haveSettled(Collection<Election> members) {
     List<Configuration> known =
         members.stream()
-            .map(
-                member ->
-                    ((DefaultElection) member).parts().view().current().cluster().configuration())
+            .map(member ->
+                ((DefaultElection) member).parts().view().current().cluster().configuration())
             .distinct()
             .toList();
     return known.size() == 1

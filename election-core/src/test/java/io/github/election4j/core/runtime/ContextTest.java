@@ -34,11 +34,10 @@ class ContextTest {
 
   private static void as(String tenant, Runnable work) throws InterruptedException {
     Thread request =
-        new Thread(
-            () -> {
-              TENANT.set(tenant);
-              work.run();
-            });
+        new Thread(() -> {
+          TENANT.set(tenant);
+          work.run();
+        });
     request.setContextClassLoader(new ClassLoader(tenant, ContextTest.class.getClassLoader()) {});
     request.start();
     request.join();

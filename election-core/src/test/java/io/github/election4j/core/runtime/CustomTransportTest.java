@@ -87,11 +87,10 @@ class CustomTransportTest {
     // Makes the log forget the warnings of earlier tests, which it would count as repetitions.
     MemberLog.flush(Await.TIMEOUT);
     logger.setLevel(Level.WARNING);
-    logger.setFilter(
-        line -> {
-          lines.add(line.getMessage());
-          return false;
-        });
+    logger.setFilter(line -> {
+      lines.add(line.getMessage());
+      return false;
+    });
   }
 
   @AfterEach

@@ -36,9 +36,8 @@ class FounderSearchTest {
     network.close();
     members
         .values()
-        .forEach(
-            member ->
-                assertEquals(List.of(), ((DefaultElection) member).parts().threads().running()));
+        .forEach(member ->
+            assertEquals(List.of(), ((DefaultElection) member).parts().threads().running()));
   }
 
   private Election start(String id, Supplier<List<Member>> supplier) {
@@ -166,13 +165,12 @@ class FounderSearchTest {
     for (String id : List.of("a", "b", "c")) {
       Election added = start(id, () -> warnings.isEmpty() ? List.of() : List.copyOf(there));
       Registration unused =
-          added.addListener(
-              (at, event) -> {
-                if (event instanceof ElectionEvent.Warning warning
-                    && warning.message().contains("already has one")) {
-                  warnings.add(id);
-                }
-              });
+          added.addListener((at, event) -> {
+            if (event instanceof ElectionEvent.Warning warning
+                && warning.message().contains("already has one")) {
+              warnings.add(id);
+            }
+          });
     }
     warnings.add("all listen");
 

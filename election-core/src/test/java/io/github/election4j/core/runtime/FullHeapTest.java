@@ -95,11 +95,10 @@ class FullHeapTest {
         case PERIODIC_TASK -> {
           threads
               .scheduler()
-              .everySecond(
-                  () -> {
-                    onCall();
-                    return true;
-                  });
+              .everySecond(() -> {
+                onCall();
+                return true;
+              });
           yield () -> {};
         }
         case LISTENER -> {

@@ -36,10 +36,9 @@ public final class HangingTransport implements TransportProvider {
 
   /** From now on the transport throws this when it learns the members. */
   void failOnPeers(Error error) {
-    onPeers(
-        () -> {
-          throw error;
-        });
+    onPeers(() -> {
+      throw error;
+    });
   }
 
   /** A start tells the transport the members before the state machine has started. */

@@ -82,15 +82,14 @@ class InMemoryClusterTest {
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Leader first = Clusters.agreed(cluster);
       Election leader = cluster.member(first.id());
-      leader.whileLeaderOnce(
-          leadership -> {
-            try {
-              new CountDownLatch(1).await();
-            } catch (InterruptedException resigning) {
-              interrupted.countDown();
-              released.await();
-            }
-          });
+      leader.whileLeaderOnce(leadership -> {
+        try {
+          new CountDownLatch(1).await();
+        } catch (InterruptedException resigning) {
+          interrupted.countDown();
+          released.await();
+        }
+      });
       FutureTask<Leader> next = new FutureTask<>(() -> leader.resign(PATIENCE));
       Thread.startVirtualThread(next);
       assertTrue(interrupted.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
@@ -125,11 +124,10 @@ class InMemoryClusterTest {
     try (InMemoryCluster cluster =
         InMemoryCluster.builder()
             .members(3)
-            .each(
-                (id, builder) ->
-                    Clusters.configure(builder, Clusters.CALM)
-                        .yieldAfter(steady)
-                        .priority(id.equals("n3") ? 9 : 1))
+            .each((id, builder) ->
+                Clusters.configure(builder, Clusters.CALM)
+                    .yieldAfter(steady)
+                    .priority(id.equals("n3") ? 9 : 1))
             .start()) {
       if (Clusters.agreed(cluster).id().equals("n3")) {
         // A leader refuses a successor that has not confirmed its latest configuration yet.
@@ -200,12 +198,11 @@ class InMemoryClusterTest {
             .member("a")
             .member(Member.of("b", "b").withPriority(0))
             .member(Member.of("c", "c").withPriority(0))
-            .each(
-                (id, builder) -> {
-                  BlockingQueue<ElectionEvent> own =
-                      events.computeIfAbsent(id, key -> new LinkedBlockingQueue<>());
-                  builder.group("configured").listener((at, event) -> own.add(event));
-                })
+            .each((id, builder) -> {
+              BlockingQueue<ElectionEvent> own =
+                  events.computeIfAbsent(id, key -> new LinkedBlockingQueue<>());
+              builder.group("configured").listener((at, event) -> own.add(event));
+            })
             .start()) {
       assertEquals("a", cluster.awaitLeader(PATIENCE).id());
       assertEquals("configured", cluster.member("b").status().group());
@@ -224,14 +221,13 @@ class InMemoryClusterTest {
     InMemoryCluster.Builder broken =
         InMemoryCluster.builder()
             .members(3)
-            .each(
-                (id, builder) -> {
-                  if (id.equals("n3")) {
-                    builder.rpcTimeout(Duration.ZERO);
-                  } else {
-                    builder.listener(requireNonNull(told.get(id)));
-                  }
-                });
+            .each((id, builder) -> {
+              if (id.equals("n3")) {
+                builder.rpcTimeout(Duration.ZERO);
+              } else {
+                builder.listener(requireNonNull(told.get(id)));
+              }
+            });
 
     assertThrows(ConfigurationException.class, broken::start);
 

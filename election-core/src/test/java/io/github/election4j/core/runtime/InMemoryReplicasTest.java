@@ -49,9 +49,8 @@ class InMemoryReplicasTest {
                 && leaders.addAll(
                     running.stream()
                         .filter(Election::isLeader)
-                        .flatMap(
-                            replica ->
-                                replica.leader().filter(leader -> isAt(replica, leader)).stream())
+                        .flatMap(replica ->
+                            replica.leader().filter(leader -> isAt(replica, leader)).stream())
                         .toList()),
         () -> running.stream().map(Election::health).toList());
     return leaders.getFirst();

@@ -187,12 +187,11 @@ class LastActsTest {
           Components parts = ((DefaultElection) election).parts();
           parts
               .view()
-              .watch(
-                  () -> {
-                    if (Thread.currentThread().equals(stepping) && stuck.complete(null)) {
-                      resumed.join();
-                    }
-                  });
+              .watch(() -> {
+                if (Thread.currentThread().equals(stepping) && stuck.complete(null)) {
+                  resumed.join();
+                }
+              });
           stepping.start();
           try {
             stuck.get(30, TimeUnit.SECONDS);

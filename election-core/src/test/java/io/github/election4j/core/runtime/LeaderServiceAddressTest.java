@@ -40,13 +40,12 @@ class LeaderServiceAddressTest {
         .member("b")
         .member("c")
         .member(Member.of("observer", "observer").asObserver())
-        .each(
-            (id, builder) -> {
-              Clusters.configure(builder, Clusters.CALM).eligible(id.equals("a"));
-              if (hasAddress.test(id)) {
-                builder.serviceAddress(serviceOf(id));
-              }
-            })
+        .each((id, builder) -> {
+          Clusters.configure(builder, Clusters.CALM).eligible(id.equals("a"));
+          if (hasAddress.test(id)) {
+            builder.serviceAddress(serviceOf(id));
+          }
+        })
         .start();
   }
 
@@ -101,10 +100,9 @@ class LeaderServiceAddressTest {
     try (InMemoryCluster cluster = start(id -> true)) {
       awaitAddress(serviceOf("a"), cluster.members());
       Election leader = cluster.member("a");
-      leader.whileLeaderOnce(
-          leadership -> {
-            throw new IOException("on purpose");
-          });
+      leader.whileLeaderOnce(leadership -> {
+        throw new IOException("on purpose");
+      });
       Await.until("the task has failed", () -> leader.tasks().failing());
 
       cluster
@@ -122,11 +120,10 @@ class LeaderServiceAddressTest {
       Clusters.agreed(cluster);
       awaitAddress(serviceOf("a"), cluster.members());
       Election leader = cluster.member("a");
-      leader.whileLeader(
-          leadership -> {
-            started.complete(null);
-            mayEnd.join();
-          });
+      leader.whileLeader(leadership -> {
+        started.complete(null);
+        mayEnd.join();
+      });
       started.join();
       cluster.member("b").eligible(true);
       leader.eligible(false);

@@ -51,15 +51,14 @@ class LifeLineTest {
       TestStore store = stores.get(self);
       CountDownLatch runs = new CountDownLatch(1);
       CountDownLatch interrupted = new CountDownLatch(1);
-      leader.whileLeader(
-          leadership -> {
-            runs.countDown();
-            try {
-              new CountDownLatch(1).await();
-            } finally {
-              interrupted.countDown();
-            }
-          });
+      leader.whileLeader(leadership -> {
+        runs.countDown();
+        try {
+          new CountDownLatch(1).await();
+        } finally {
+          interrupted.countDown();
+        }
+      });
       Await.until("the task runs", () -> runs.getCount() == 0);
       store.hang();
       Thread change = Thread.startVirtualThread(() -> addObserver(leader));

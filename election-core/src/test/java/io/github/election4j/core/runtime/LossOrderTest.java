@@ -65,31 +65,28 @@ class LossOrderTest {
                 .transport(network.transport())
                 .volatileVotes()
                 .platformThreads()
-                .listener(
-                    (at, event) -> {
-                      if (event instanceof LeadershipLost) {
-                        told.add("interrupted: " + task.join().isInterrupted());
-                      }
-                    })
+                .listener((at, event) -> {
+                  if (event instanceof LeadershipLost) {
+                    told.add("interrupted: " + task.join().isInterrupted());
+                  }
+                })
                 .start()) {
       // Interrupts that hang, as these do, keep neither the third one nor the news waiting.
       for (int i = 0; i < 2; i++) {
-        election.whileLeaderOnce(
-            leadership -> {
-              running.countDown();
-              new StuckChannel().read();
-            });
+        election.whileLeaderOnce(leadership -> {
+          running.countDown();
+          new StuckChannel().read();
+        });
       }
-      election.whileLeaderOnce(
-          leadership -> {
-            task.complete(Thread.currentThread());
-            running.countDown();
-            while (!Thread.currentThread().isInterrupted()) {
-              LockSupport.parkNanos(1_000_000);
-            }
-            told.add("valid: " + leadership.isValid());
-            awaitRelease();
-          });
+      election.whileLeaderOnce(leadership -> {
+        task.complete(Thread.currentThread());
+        running.countDown();
+        while (!Thread.currentThread().isInterrupted()) {
+          LockSupport.parkNanos(1_000_000);
+        }
+        told.add("valid: " + leadership.isValid());
+        awaitRelease();
+      });
       Await.until("all tasks run", () -> running.getCount() == 0);
       election.reset();
       Await.until("both are told", () -> told.size() == 2, () -> told);

@@ -45,13 +45,12 @@ class ManualClockWarningTest {
 
     public static void main(String[] arguments) throws Exception {
       CountDownLatch occupied = new CountDownLatch(1);
-      Thread.startVirtualThread(
-          () -> {
-            occupied.countDown();
-            while (true) {
-              Thread.onSpinWait();
-            }
-          });
+      Thread.startVirtualThread(() -> {
+        occupied.countDown();
+        while (true) {
+          Thread.onSpinWait();
+        }
+      });
       occupied.await();
       ManualElection election = new ManualElection("a", Instant.EPOCH);
       election.schedule(

@@ -124,11 +124,10 @@ class ManyGroupsLogTest {
               .rehearse(false)
               .start();
         }
-        founders.forEach(
-            (group, founder) ->
-                founder.syncMembers(
-                    () -> List.of(Member.of("a", group), Member.of("b", "b-" + group)),
-                    Duration.ofMillis(200)));
+        founders.forEach((group, founder) ->
+            founder.syncMembers(
+                () -> List.of(Member.of("a", group), Member.of("b", "b-" + group)),
+                Duration.ofMillis(200)));
         new CountDownLatch(1).await(1, TimeUnit.MINUTES);
       }
       System.exit(1);

@@ -126,14 +126,13 @@ class PlayedPeers implements TransportProvider, NonBlockingTransport {
 
   /** Runs on the thread that sends. */
   void onSent(Sent sent) {
-    peers.execute(
-        () -> {
-          if (sent.peer().equals("c")) {
-            sent.receiver().replied(sent.grant());
-          } else {
-            sent.receiver().failed(new ConnectException("Connection refused"));
-          }
-        });
+    peers.execute(() -> {
+      if (sent.peer().equals("c")) {
+        sent.receiver().replied(sent.grant());
+      } else {
+        sent.receiver().failed(new ConnectException("Connection refused"));
+      }
+    });
   }
 
   @Override

@@ -154,12 +154,11 @@ class ProcessExitTest {
               .member("a")
               .member("b")
               .member("c")
-              .each(
-                  (id, builder) ->
-                      builder
-                          .taskGrace(Duration.ofMinutes(10))
-                          .handOverOnShutdown(id.equals("a"))
-                          .eligible(id.equals("a")))
+              .each((id, builder) ->
+                  builder
+                      .taskGrace(Duration.ofMinutes(10))
+                      .handOverOnShutdown(id.equals("a"))
+                      .eligible(id.equals("a")))
               .start();
       Election next = cluster.member("b");
       Schedule once = Schedule.every(CENTURY).atLeastOnceWithin(CENTURY);

@@ -34,13 +34,12 @@ final class RehearsedProcess {
         network
             .member()
             .rehearse(rehearse)
-            .listener(
-                (at, event) -> {
-                  if (event instanceof ElectionEvent.LeadershipGained) {
-                    Gain.mark();
-                    gained.countDown();
-                  }
-                })
+            .listener((at, event) -> {
+              if (event instanceof ElectionEvent.LeadershipGained) {
+                Gain.mark();
+                gained.countDown();
+              }
+            })
             .start();
     election.whileLeader(leadership -> new CountDownLatch(1).await());
     if (!network.lead()) {

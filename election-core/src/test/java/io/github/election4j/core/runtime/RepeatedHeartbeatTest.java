@@ -372,14 +372,13 @@ class RepeatedHeartbeatTest {
   private static Configuration bootstrappedWith(List<Member> members, Set<String> observers) {
     return Configurations.bootstrap(members)
         .withId(HandDrivenGroup.BOOTSTRAPPED.id())
-        .mapMembers(
-            each ->
-                new ConfigurationMember(
-                    each.id(),
-                    each.address(),
-                    each.priority(),
-                    !observers.contains(each.id()),
-                    each.id().equals("a") ? 99 : PlayedPeers.sender(each.id()).identity()));
+        .mapMembers(each ->
+            new ConfigurationMember(
+                each.id(),
+                each.address(),
+                each.priority(),
+                !observers.contains(each.id()),
+                each.id().equals("a") ? 99 : PlayedPeers.sender(each.id()).identity()));
   }
 
   @Test

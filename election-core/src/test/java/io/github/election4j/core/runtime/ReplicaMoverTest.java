@@ -93,12 +93,11 @@ class ReplicaMoverTest {
     CompletableFuture<Void> heard = new CompletableFuture<>();
     Election replica = start(replica(count -> count == 0 ? List.of(FIRST) : published.join()));
     replica.whileLeader(leadership -> ran.complete(null));
-    replica.addListener(
-        (at, event) -> {
-          if (event instanceof ElectionEvent.LeadershipGained) {
-            heard.complete(null);
-          }
-        });
+    replica.addListener((at, event) -> {
+      if (event instanceof ElectionEvent.LeadershipGained) {
+        heard.complete(null);
+      }
+    });
     assertEquals(FIRST, replica.status().memberId());
 
     published.complete(List.of(SECOND));

@@ -55,12 +55,11 @@ final class RetirementTest {
             .transport(network.transport())
             .stateDirectory(folder.resolve(id))
             .rehearse(false)
-            .listener(
-                (at, event) -> {
-                  if (event instanceof ElectionEvent.Warning warning) {
-                    warnings.add(warning.message());
-                  }
-                })
+            .listener((at, event) -> {
+              if (event instanceof ElectionEvent.Warning warning) {
+                warnings.add(warning.message());
+              }
+            })
             .start();
     started.add(election);
     return election;

@@ -106,14 +106,13 @@ class RuntimeEndTest {
     Recorder recorder = new Recorder();
     Election election =
         member(new HangingTransport(), "from-listener")
-            .listener(
-                (at, event) -> {
-                  if (event instanceof LeadershipGained) {
-                    Await.until("the member is known", () -> self.get().isPresent());
-                    self.get().orElseThrow().close();
-                  }
-                  recorder.onEvent(at, event);
-                })
+            .listener((at, event) -> {
+              if (event instanceof LeadershipGained) {
+                Await.until("the member is known", () -> self.get().isPresent());
+                self.get().orElseThrow().close();
+              }
+              recorder.onEvent(at, event);
+            })
             .start();
     self.set(Optional.of(election));
     Await.until("it has stopped", () -> !recorder.events(Stopped.class).isEmpty());
@@ -126,11 +125,10 @@ class RuntimeEndTest {
   void closedFromTask() {
     CountDownLatch returned = new CountDownLatch(1);
     Election election = member(new HangingTransport(), "from-task").start();
-    election.whileLeader(
-        leadership -> {
-          election.close();
-          returned.countDown();
-        });
+    election.whileLeader(leadership -> {
+      election.close();
+      returned.countDown();
+    });
     Await.until("close() has returned to the task", () -> returned.getCount() == 0);
     Await.until("it is closed", () -> election.status().role() == Role.CLOSED);
     assertNothingLeft(election);

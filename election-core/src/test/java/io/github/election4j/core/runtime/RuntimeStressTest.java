@@ -108,15 +108,13 @@ class RuntimeStressTest {
         InMemoryCluster.builder()
             .members(IDS.size())
             .seed(seed)
-            .each(
-                (id, builder) -> {
-                  long mischief = random.nextLong();
-                  configure(builder);
-                  builder
-                      .listener(order.listener(id))
-                      .listener(
-                          new TroublesomeListener(mischief, () -> running(started[0], id), end));
-                })
+            .each((id, builder) -> {
+              long mischief = random.nextLong();
+              configure(builder);
+              builder
+                  .listener(order.listener(id))
+                  .listener(new TroublesomeListener(mischief, () -> running(started[0], id), end));
+            })
             .start();
     return started[0];
   }
@@ -230,12 +228,11 @@ class RuntimeStressTest {
   private static void demoteOrPromote(Election member, Deed deed) throws Exception {
     List<Member> changed =
         member.status().members().stream()
-            .map(
-                present ->
-                    present.id().equals(deed.other())
-                        ? new Member(
-                            present.id(), present.address(), present.priority(), !present.voter())
-                        : present)
+            .map(present ->
+                present.id().equals(deed.other())
+                    ? new Member(
+                        present.id(), present.address(), present.priority(), !present.voter())
+                    : present)
             .toList();
     member.updateMembers(changed, Duration.ofMillis(100));
   }
@@ -264,11 +261,10 @@ class RuntimeStressTest {
     Thread caller = Thread.currentThread();
     Thread interrupter =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  LockSupport.parkNanos(millis * 1_000_000);
-                  caller.interrupt();
-                });
+            .start(() -> {
+              LockSupport.parkNanos(millis * 1_000_000);
+              caller.interrupt();
+            });
     try {
       call.run();
     } finally {

@@ -110,15 +110,14 @@ class ShutdownHookTest {
     Thread hook = hosts.shutdownHook.thread.orElseThrow();
     CountDownLatch leads = new CountDownLatch(1);
     CompletableFuture<Boolean> wasThere = new CompletableFuture<>();
-    election.whileLeader(
-        leadership -> {
-          leads.countDown();
-          try {
-            new CountDownLatch(1).await();
-          } finally {
-            wasThere.complete(Runtime.getRuntime().removeShutdownHook(hook));
-          }
-        });
+    election.whileLeader(leadership -> {
+      leads.countDown();
+      try {
+        new CountDownLatch(1).await();
+      } finally {
+        wasThere.complete(Runtime.getRuntime().removeShutdownHook(hook));
+      }
+    });
     assertTrue(leads.await(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     election.close();
     assertTrue(wasThere.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
@@ -167,10 +166,9 @@ class ShutdownHookTest {
 
     private static void print() {
       awaitEnd(HOSTS.shutdownHook.thread.orElseThrow());
-      MEMBERS.forEach(
-          (group, member) ->
-              System.out.println(
-                  "> " + group + " " + (member.isLeader() ? "leads" : member.status().role())));
+      MEMBERS.forEach((group, member) ->
+          System.out.println(
+              "> " + group + " " + (member.isLeader() ? "leads" : member.status().role())));
     }
   }
 

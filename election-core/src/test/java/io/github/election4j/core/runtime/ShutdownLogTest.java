@@ -211,11 +211,10 @@ class ShutdownLogTest {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> closeLate(election, own, hook)));
       }
       CountDownLatch leads = new CountDownLatch(1);
-      election.whileLeader(
-          leadership -> {
-            leads.countDown();
-            blockForEver();
-          });
+      election.whileLeader(leadership -> {
+        leads.countDown();
+        blockForEver();
+      });
       leads.await();
       MemberLog.flush(Await.TIMEOUT);
       System.out.println(READY);

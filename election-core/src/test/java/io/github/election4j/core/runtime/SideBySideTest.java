@@ -177,16 +177,15 @@ class SideBySideTest {
                 .mapToObj(group -> member("a", group, List.of("a")))
                 .toList());
     for (Election election : elections) {
-      election.whileLeader(
-          leadership -> {
-            running.countDown();
-            try {
-              new CountDownLatch(1).await();
-            } catch (InterruptedException asked) {
-              allInterrupted.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-              ended.countDown();
-            }
-          });
+      election.whileLeader(leadership -> {
+        running.countDown();
+        try {
+          new CountDownLatch(1).await();
+        } catch (InterruptedException asked) {
+          allInterrupted.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+          ended.countDown();
+        }
+      });
     }
     assertTrue(running.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
     Election.closeAll(elections);

@@ -62,17 +62,15 @@ class UserCallsTest {
     CountDownLatch task = new CountDownLatch(1);
     CountDownLatch listener = new CountDownLatch(1);
     AtomicBoolean asExpected = new AtomicBoolean(true);
-    builder.listener(
-        (at, event) -> {
-          asExpected.compareAndSet(true, Thread.currentThread().isVirtual() == expected);
-          listener.countDown();
-        });
+    builder.listener((at, event) -> {
+      asExpected.compareAndSet(true, Thread.currentThread().isVirtual() == expected);
+      listener.countDown();
+    });
     try (Election election = builder.start()) {
-      election.whileLeader(
-          leadership -> {
-            asExpected.compareAndSet(true, Thread.currentThread().isVirtual() == expected);
-            task.countDown();
-          });
+      election.whileLeader(leadership -> {
+        asExpected.compareAndSet(true, Thread.currentThread().isVirtual() == expected);
+        task.countDown();
+      });
       assertTrue(task.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
       assertTrue(listener.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
     }
@@ -91,18 +89,17 @@ class UserCallsTest {
     AtomicBoolean valid = new AtomicBoolean();
     try (InMemoryCluster cluster = Clusters.calm(3)) {
       Election leader = cluster.member(Clusters.agreed(cluster).id());
-      leader.whileLeaderOnce(
-          leadership -> {
-            before.set(leadership.isHandingOver());
-            begun.countDown();
-            try {
-              new CountDownLatch(1).await();
-            } finally {
-              whileEnding.set(leadership.isHandingOver());
-              valid.set(leadership.isValid());
-              ended.countDown();
-            }
-          });
+      leader.whileLeaderOnce(leadership -> {
+        before.set(leadership.isHandingOver());
+        begun.countDown();
+        try {
+          new CountDownLatch(1).await();
+        } finally {
+          whileEnding.set(leadership.isHandingOver());
+          valid.set(leadership.isValid());
+          ended.countDown();
+        }
+      });
       assertTrue(begun.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
       leader.close();
     }

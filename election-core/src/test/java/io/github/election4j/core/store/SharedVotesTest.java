@@ -187,17 +187,16 @@ final class SharedVotesTest {
       for (int group = 0; group < 40; group++) {
         String name = "g" + group;
         found.add(
-            threads.submit(
-                () -> {
-                  for (int term = 1; term <= 5; term++) {
-                    try (FileVoteStore store = FileVoteStore.open(directory, name, "a")) {
-                      store.save(record(term));
-                    }
-                  }
-                  try (FileVoteStore store = FileVoteStore.open(directory, name, "a")) {
-                    return store.load();
-                  }
-                }));
+            threads.submit(() -> {
+              for (int term = 1; term <= 5; term++) {
+                try (FileVoteStore store = FileVoteStore.open(directory, name, "a")) {
+                  store.save(record(term));
+                }
+              }
+              try (FileVoteStore store = FileVoteStore.open(directory, name, "a")) {
+                return store.load();
+              }
+            }));
       }
       for (Future<Optional<VoteRecord>> each : found) {
         assertEquals(Optional.of(record(5)), each.get());

@@ -59,15 +59,13 @@ class CallerJobTest {
   /** Starts a job that ignores its interrupt until it gets a permit. */
   private static FutureTask<Boolean> stubborn(Election election, Semaphore end) {
     FutureTask<Boolean> call =
-        inBackground(
-            () -> {
-              try {
-                return election.runJobIfLeader(
-                    "report", leadership -> end.acquireUninterruptibly());
-              } finally {
-                assertFalse(Thread.interrupted(), "the caller has an interrupt");
-              }
-            });
+        inBackground(() -> {
+          try {
+            return election.runJobIfLeader("report", leadership -> end.acquireUninterruptibly());
+          } finally {
+            assertFalse(Thread.interrupted(), "the caller has an interrupt");
+          }
+        });
     Await.until("it runs", end::hasQueuedThreads);
     return call;
   }

@@ -180,10 +180,9 @@ class FollowedLeadersTest {
   void brokenTransport() {
     assertEquals(
         new Reply.Silent(),
-        ask(
-            () -> {
-              throw new NoClassDefFoundError("client");
-            }));
+        ask(() -> {
+          throw new NoClassDefFoundError("client");
+        }));
   }
 
   @Test

@@ -272,10 +272,9 @@ class JobTroublesTest {
 
     member
         .host
-        .guard(
-            () -> {
-              throw error;
-            })
+        .guard(() -> {
+          throw error;
+        })
         .run();
 
     assertEquals(
@@ -370,10 +369,9 @@ class JobTroublesTest {
         "the summary is logged",
         () ->
             member.log.stream()
-                .anyMatch(
-                    line ->
-                        line.text().startsWith("100 more unfinished")
-                            && line.text().contains("jobs()")));
+                .anyMatch(line ->
+                    line.text().startsWith("100 more unfinished")
+                        && line.text().contains("jobs()")));
   }
 
   @Test

@@ -142,14 +142,13 @@ class JobsTest {
 
     private FutureTask<Boolean> start(Election leader, LeadershipTask job) {
       FutureTask<Boolean> call =
-          inBackground(
-              () -> {
-                try {
-                  return leader.runJobIfLeader("report", job);
-                } finally {
-                  assertFalse(Thread.interrupted(), "the caller has an interrupt");
-                }
-              });
+          inBackground(() -> {
+            try {
+              return leader.runJobIfLeader("report", job);
+            } finally {
+              assertFalse(Thread.interrupted(), "the caller has an interrupt");
+            }
+          });
       Await.until("the job runs", finish::hasQueuedThreads);
       return call;
     }
@@ -233,11 +232,10 @@ class JobsTest {
       Election leader = leaderWith(LONG);
       FutureTask<Boolean> call = start(leader, this::work);
       FutureTask<?> stop =
-          inBackground(
-              () -> {
-                leader.awaitStop();
-                return log.add("stopped");
-              });
+          inBackground(() -> {
+            leader.awaitStop();
+            return log.add("stopped");
+          });
 
       Thread.ofPlatform().daemon().start(leader::close);
       Await.until("the hand-over has begun", () -> !leader.isLeader());
@@ -361,16 +359,15 @@ class JobsTest {
             + " finished")
     void inLoop() throws Exception {
       Election leader = leaderWith(LONG);
-      leader.whileLeader(
-          leadership -> {
-            try {
-              while (leader.runJobIfLeader("outbox", this::work)) {
-                new CountDownLatch(1).await();
-              }
-            } catch (InterruptedException ended) {
-              log.add("interrupted between jobs");
-            }
-          });
+      leader.whileLeader(leadership -> {
+        try {
+          while (leader.runJobIfLeader("outbox", this::work)) {
+            new CountDownLatch(1).await();
+          }
+        } catch (InterruptedException ended) {
+          log.add("interrupted between jobs");
+        }
+      });
       Await.until("the job runs", finish::hasQueuedThreads);
 
       FutureTask<?> handOver = beginHandOver(leader);
@@ -388,14 +385,13 @@ class JobsTest {
             + " status and is not recorded as failed")
     void cutShortInLoop() {
       Election leader = leaderWith(LONG);
-      leader.whileLeader(
-          leadership -> {
-            try {
-              leader.runJobIfLeader("outbox", this::work);
-            } finally {
-              log.add("interrupted: " + Thread.interrupted());
-            }
-          });
+      leader.whileLeader(leadership -> {
+        try {
+          leader.runJobIfLeader("outbox", this::work);
+        } finally {
+          log.add("interrupted: " + Thread.interrupted());
+        }
+      });
       Await.until("the job runs", finish::hasQueuedThreads);
 
       leader.reset();
@@ -412,13 +408,12 @@ class JobsTest {
             + " consumed the interrupt")
     void consumedInterrupt() {
       Election leader = leaderWith(LONG);
-      leader.whileLeader(
-          leadership -> {
-            assertThrows(
-                JobCutShortException.class,
-                () -> leader.runJobIfLeader("outbox", this::workOverSocket));
-            log.add("interrupted: " + Thread.interrupted());
-          });
+      leader.whileLeader(leadership -> {
+        assertThrows(
+            JobCutShortException.class,
+            () -> leader.runJobIfLeader("outbox", this::workOverSocket));
+        log.add("interrupted: " + Thread.interrupted());
+      });
       Await.until("the job runs", finish::hasQueuedThreads);
 
       leader.reset();
@@ -432,11 +427,10 @@ class JobsTest {
     void closedRegistration() {
       Election leader = leaderWith(LONG);
       Registration registration =
-          leader.whileLeader(
-              leadership -> {
-                finish.acquireUninterruptibly();
-                log.add("started: " + leader.runJobIfLeader("outbox", this::work));
-              });
+          leader.whileLeader(leadership -> {
+            finish.acquireUninterruptibly();
+            log.add("started: " + leader.runJobIfLeader("outbox", this::work));
+          });
       Await.until("the task runs", finish::hasQueuedThreads);
 
       registration.close();
@@ -452,14 +446,13 @@ class JobsTest {
             + " member cannot lead again meanwhile")
     void listenersAndNextTerm() throws Exception {
       Election leader = leaderWith(LONG);
-      leader.addListener(
-          (at, event) -> {
-            if (event instanceof ElectionEvent.LeadershipLost) {
-              leader.eligible(true);
-              log.add("lost, leads again: " + leader.isLeader());
-              finish.release();
-            }
-          });
+      leader.addListener((at, event) -> {
+        if (event instanceof ElectionEvent.LeadershipLost) {
+          leader.eligible(true);
+          log.add("lost, leads again: " + leader.isLeader());
+          finish.release();
+        }
+      });
       FutureTask<Boolean> call = start(leader, this::work);
 
       leader.eligible(false);
@@ -479,11 +472,10 @@ class JobsTest {
       Thread closer =
           Thread.ofPlatform()
               .daemon()
-              .start(
-                  () -> {
-                    leader.close();
-                    log.add("closed");
-                  });
+              .start(() -> {
+                leader.close();
+                log.add("closed");
+              });
       Await.until("the close waits", () -> closer.getState() != Thread.State.RUNNABLE);
       finish.release();
 

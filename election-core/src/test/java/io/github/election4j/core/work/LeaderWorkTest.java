@@ -179,11 +179,10 @@ class LeaderWorkTest {
   void endsByItself() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(leadership -> log.add("returns " + leadership.term()));
-    tasks.work.whileLeader(
-        leadership -> {
-          log.add("throws " + leadership.term());
-          throw new IllegalStateException("on purpose");
-        });
+    tasks.work.whileLeader(leadership -> {
+      log.add("throws " + leadership.term());
+      throw new IllegalStateException("on purpose");
+    });
     tasks.lead(1);
     Await.until("both have ended", () -> noneRuns() && log.size() == 2, () -> log);
     tasks.work.whileLeader(patient("later"));
@@ -238,12 +237,11 @@ class LeaderWorkTest {
     AtomicReference<Registration> self = new AtomicReference<>();
     CountDownLatch known = new CountDownLatch(1);
     self.set(
-        tasks.work.whileLeader(
-            leadership -> {
-              known.await();
-              self.get().close();
-              log.add("interrupted: " + Thread.currentThread().isInterrupted());
-            }));
+        tasks.work.whileLeader(leadership -> {
+          known.await();
+          self.get().close();
+          log.add("interrupted: " + Thread.currentThread().isInterrupted());
+        }));
     known.countDown();
     tasks.lead(1);
     awaitLog("interrupted: false");

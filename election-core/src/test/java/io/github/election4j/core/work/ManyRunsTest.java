@@ -95,15 +95,14 @@ class ManyRunsTest {
     Semaphore waiting = new Semaphore(0);
     CountDownLatch interrupted = new CountDownLatch(1);
     member.work.whileLeader(leadership -> new HangingChannel().read(waiting));
-    member.work.whileLeader(
-        leadership -> {
-          try {
-            waiting.release();
-            finish.await();
-          } finally {
-            interrupted.countDown();
-          }
-        });
+    member.work.whileLeader(leadership -> {
+      try {
+        waiting.release();
+        finish.await();
+      } finally {
+        interrupted.countDown();
+      }
+    });
     member.lead(1);
     waiting.acquireUninterruptibly(2);
 

@@ -83,11 +83,10 @@ class ScheduledJobsTest {
       ScheduledRun run = startReport(leader);
       assertEquals(Duration.ofMillis(22_500), Clusters.driverOf(leader).closeTimeout());
       CountDownLatch started = new CountDownLatch(1);
-      leader.whileLeader(
-          leadership -> {
-            started.countDown();
-            finish.acquireUninterruptibly();
-          });
+      leader.whileLeader(leadership -> {
+        started.countDown();
+        finish.acquireUninterruptibly();
+      });
       started.await();
 
       leader.eligible(false);
@@ -105,14 +104,13 @@ class ScheduledJobsTest {
       Election leader = leader(member -> {});
       leader.schedule("report", Schedule.every(Duration.ofDays(36_500)), run -> {});
       CompletableFuture<Boolean> ran = new CompletableFuture<>();
-      leader.whileLeaderOnce(
-          leadership -> {
-            try {
-              ran.complete(leader.runJobIfLeader("report", job -> finish.acquire()));
-            } finally {
-              ran.complete(false);
-            }
-          });
+      leader.whileLeaderOnce(leadership -> {
+        try {
+          ran.complete(leader.runJobIfLeader("report", job -> finish.acquire()));
+        } finally {
+          ran.complete(false);
+        }
+      });
       Await.until("the report runs", finish::hasQueuedThreads);
       Semaphore otherTask = new Semaphore(0);
       leader.whileLeaderOnce(leadership -> otherTask.acquireUninterruptibly());
@@ -134,11 +132,10 @@ class ScheduledJobsTest {
       Election leader = leader(member -> {});
       leader.schedule("by hand", Schedule.every(Duration.ofDays(36_500)), run -> {});
       Semaphore task = new Semaphore(0);
-      leader.whileLeaderOnce(
-          leadership -> {
-            assertTrue(leader.runJobIfLeader("by hand", job -> {}));
-            task.acquireUninterruptibly();
-          });
+      leader.whileLeaderOnce(leadership -> {
+        assertTrue(leader.runJobIfLeader("by hand", job -> {}));
+        task.acquireUninterruptibly();
+      });
       Await.until("the task continues", task::hasQueuedThreads);
       ScheduledRun report = startReport(leader);
 
@@ -378,12 +375,11 @@ class ScheduledJobsTest {
               seen.add(Arrays.asList(tenant.get(), Thread.currentThread().getContextClassLoader()));
       ClassLoader loader = new ClassLoader() {};
       Thread registering =
-          new Thread(
-              () -> {
-                tenant.set("blue");
-                leader.whileLeader(leadership -> look.run());
-                leader.schedule("job", Schedule.every(Duration.ofMillis(20)), run -> look.run());
-              });
+          new Thread(() -> {
+            tenant.set("blue");
+            leader.whileLeader(leadership -> look.run());
+            leader.schedule("job", Schedule.every(Duration.ofMillis(20)), run -> look.run());
+          });
       registering.setContextClassLoader(loader);
       registering.start();
 

@@ -38,20 +38,19 @@ class TaskOrdersTest {
   /** What a call in a task of the leader gave, and whether it interrupted the task. */
   private String inTask(Election leader, Callable<Leader> call) throws Exception {
     CompletableFuture<String> seen = new CompletableFuture<>();
-    leader.whileLeaderOnce(
-        leadership -> {
-          String result;
-          try {
-            result = "returned " + call.call().id();
-          } catch (InterruptedException | RuntimeException thrown) {
-            result = "threw " + thrown;
-          }
-          try {
-            new CountDownLatch(1).await();
-          } finally {
-            seen.complete(result + ", valid: " + leadership.isValid());
-          }
-        });
+    leader.whileLeaderOnce(leadership -> {
+      String result;
+      try {
+        result = "returned " + call.call().id();
+      } catch (InterruptedException | RuntimeException thrown) {
+        result = "threw " + thrown;
+      }
+      try {
+        new CountDownLatch(1).await();
+      } finally {
+        seen.complete(result + ", valid: " + leadership.isValid());
+      }
+    });
     Await.until("the task has ended", seen::isDone);
     return seen.get();
   }
@@ -90,14 +89,13 @@ class TaskOrdersTest {
     Leader before = Clusters.agreed(cluster);
     Election leader = cluster.member(before.id());
     CompletableFuture<Boolean> seen = new CompletableFuture<>();
-    leader.whileLeaderOnce(
-        leadership -> {
-          try {
-            leader.transferTo("nobody", PATIENCE);
-          } catch (ElectionException expected) {
-            seen.complete(leadership.isValid());
-          }
-        });
+    leader.whileLeaderOnce(leadership -> {
+      try {
+        leader.transferTo("nobody", PATIENCE);
+      } catch (ElectionException expected) {
+        seen.complete(leadership.isValid());
+      }
+    });
     Await.until("it is told", seen::isDone);
     assertEquals(true, seen.get());
   }
@@ -111,23 +109,22 @@ class TaskOrdersTest {
     Election leader = cluster.member(before.id());
     CompletableFuture<Exception> seen = new CompletableFuture<>();
     CountDownLatch lost = new CountDownLatch(1);
-    leader.whileLeaderOnce(
-        leadership -> {
-          boolean interrupted = false;
-          while (lost.getCount() > 0) {
-            try {
-              lost.await();
-            } catch (InterruptedException later) {
-              interrupted = true;
-            }
-          }
-          try {
-            leader.resign(PATIENCE);
-          } catch (NotLeaderException expected) {
-            seen.complete(expected);
-          }
-          assertFalse(leadership.isValid() || !interrupted);
-        });
+    leader.whileLeaderOnce(leadership -> {
+      boolean interrupted = false;
+      while (lost.getCount() > 0) {
+        try {
+          lost.await();
+        } catch (InterruptedException later) {
+          interrupted = true;
+        }
+      }
+      try {
+        leader.resign(PATIENCE);
+      } catch (NotLeaderException expected) {
+        seen.complete(expected);
+      }
+      assertFalse(leadership.isValid() || !interrupted);
+    });
     cluster.network().isolate(before.id());
     Await.until("it leads no more", () -> leader.status().leader().isEmpty());
     lost.countDown();

@@ -260,9 +260,8 @@ class StatusVerdictTest {
       return known.filter(number -> number > 0).distinct().count() > 1
           || answers.stream()
               .filter(answer -> cluster.member(answer.member().id()).isActive())
-              .anyMatch(
-                  leader ->
-                      leader.troubleWith(id).isPresent() || leader.has(StatusFlag.VOTER_UNCOUNTED));
+              .anyMatch(leader ->
+                  leader.troubleWith(id).isPresent() || leader.has(StatusFlag.VOTER_UNCOUNTED));
     }
 
     boolean passesWithLateReportOf(Member late) {

@@ -162,10 +162,9 @@ public final class BootstrapRun extends FoundersRun {
     common.retainAll(lists.lists().get(other.index()));
     boolean couldKnow =
         common.stream()
-            .anyMatch(
-                member ->
-                    minimumFounders == ElectionPlan.ALL_FOUNDERS
-                        || hasRunFor(enough, nodes().get(member)));
+            .anyMatch(member ->
+                minimumFounders == ElectionPlan.ALL_FOUNDERS
+                    || hasRunFor(enough, nodes().get(member)));
     if (isOneCluster || both.size() == 1 || couldKnow) {
       throw new Violation(
           Invariant.ONE_ACTIVE_LEADER,

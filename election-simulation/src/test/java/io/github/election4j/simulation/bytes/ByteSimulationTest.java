@@ -45,10 +45,8 @@ class ByteSimulationTest {
     if (seconds != null) {
       requireNoViolation(runner -> runner.runFresh(Duration.ofSeconds(seconds), false));
     } else {
-      requireNoViolation(
-          runner ->
-              runner.replay(
-                  seed == null ? 1 : seed, seed == null ? QUICK_SEEDS : 1, outcome -> {}));
+      requireNoViolation(runner ->
+          runner.replay(seed == null ? 1 : seed, seed == null ? QUICK_SEEDS : 1, outcome -> {}));
     }
   }
 
@@ -111,11 +109,8 @@ class ByteSimulationTest {
     assertTrue(
         LongStream.rangeClosed(1, 10)
             .mapToObj(seed -> ByteSimulation.runReplicas(seed, ReplicaPlan.lying()).violation())
-            .anyMatch(
-                found ->
-                    found
-                        .map(Violation::invariant)
-                        .equals(Optional.of(Invariant.ONE_ACTIVE_LEADER))));
+            .anyMatch(found ->
+                found.map(Violation::invariant).equals(Optional.of(Invariant.ONE_ACTIVE_LEADER))));
   }
 
   @Test

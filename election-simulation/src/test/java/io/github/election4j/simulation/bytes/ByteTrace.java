@@ -50,14 +50,13 @@ public final class ByteTrace {
   public String lastLines(int count) {
     return lines.stream()
         .skip(Math.max(0, lines.size() - count))
-        .map(
-            line ->
-                String.format(
-                    Locale.ROOT,
-                    "%12.3f ms  %-6s %s",
-                    line.nanos / (double) MILLISECOND,
-                    line.subject,
-                    line.event))
+        .map(line ->
+            String.format(
+                Locale.ROOT,
+                "%12.3f ms  %-6s %s",
+                line.nanos / (double) MILLISECOND,
+                line.subject,
+                line.event))
         .collect(Collectors.joining("\n"));
   }
 }

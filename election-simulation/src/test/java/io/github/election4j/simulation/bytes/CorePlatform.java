@@ -77,11 +77,10 @@ final class CorePlatform implements Platform, Scheduler {
     return new DiskExecutor() {
       @Override
       public void execute(Runnable task) {
-        thread.execute(
-            () -> {
-              task.run();
-              thread.stallUntil(disk.idleAt());
-            });
+        thread.execute(() -> {
+          task.run();
+          thread.stallUntil(disk.idleAt());
+        });
       }
 
       @Override

@@ -179,11 +179,10 @@ public final class Host {
   /** Closes the member of a group, and starts it again in the same process after a time. */
   public void closeMember(GroupRecord group, long downNanos) {
     member(group.name())
-        .ifPresent(
-            member -> {
-              ProcessParts parts = running.orElseThrow();
-              member.close(() -> startLater(parts, group, downNanos));
-            });
+        .ifPresent(member -> {
+          ProcessParts parts = running.orElseThrow();
+          member.close(() -> startLater(parts, group, downNanos));
+        });
   }
 
   /** Ends the process, if one runs, and starts another after a time. */

@@ -167,11 +167,10 @@ public final class HostCluster {
   private List<String> stretchedGroups() {
     return groups.stream()
         .map(GroupRecord::name)
-        .filter(
-            group ->
-                hosts.stream()
-                    .flatMap(host -> host.member(group).stream())
-                    .anyMatch(member -> !member.hasConfiguredTimes()))
+        .filter(group ->
+            hosts.stream()
+                .flatMap(host -> host.member(group).stream())
+                .anyMatch(member -> !member.hasConfiguredTimes()))
         .toList();
   }
 

@@ -214,13 +214,12 @@ final class HostFaultInjector {
   /** A fault at a random time would seldom meet a write. */
   private void atFsync(Host host, Runnable fault) {
     host.disk()
-        .atFsync(
-            () -> {
-              if (run.now() < Plan.FAULTS_END_NANOS && !operator.hasEmptyFounders()) {
-                run.trace().add(host.self().id(), "gets the fault that waited for an fsync");
-                fault.run();
-              }
-            });
+        .atFsync(() -> {
+          if (run.now() < Plan.FAULTS_END_NANOS && !operator.hasEmptyFounders()) {
+            run.trace().add(host.self().id(), "gets the fault that waited for an fsync");
+            fault.run();
+          }
+        });
   }
 
   private void crash(Host host, boolean powerLoss, long nanos) {
@@ -253,10 +252,9 @@ final class HostFaultInjector {
     operator.change(host);
     leaderOf(group)
         .filter(leader -> !dice.oneIn(3))
-        .ifPresent(
-            leader -> {
-              leader.disk().slowDownFor(SECOND);
-              atFsync(leader, () -> cutOff(List.of(leader.number(), host.number()), nanos));
-            });
+        .ifPresent(leader -> {
+          leader.disk().slowDownFor(SECOND);
+          atFsync(leader, () -> cutOff(List.of(leader.number(), host.number()), nanos));
+        });
   }
 }

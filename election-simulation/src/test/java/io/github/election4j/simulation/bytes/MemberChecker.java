@@ -200,14 +200,13 @@ final class MemberChecker {
     if (leadership.isValid()) {
       group
           .guardedTasks()
-          .forEach(
-              (other, isGuarded) -> {
-                if (isGuarded.getAsBoolean()) {
-                  report(
-                      Invariant.ONE_ACTIVE_LEADER,
-                      "starts its task while that of %s runs within its lease".formatted(other));
-                }
-              });
+          .forEach((other, isGuarded) -> {
+            if (isGuarded.getAsBoolean()) {
+              report(
+                  Invariant.ONE_ACTIVE_LEADER,
+                  "starts its task while that of %s runs within its lease".formatted(other));
+            }
+          });
     }
     group.guardedTasks().put(id + " in term " + leadership.term(), () -> isGuarded(leadership));
   }

@@ -102,24 +102,20 @@ final class Operator {
         && returning.isEmpty()
         && !hasEmptyFounders()
         && members.stream()
-            .allMatch(
-                member ->
-                    member
-                        .filter(this::hasWanted)
-                        .filter(each -> each.view().leader().equals(leader.get().leader()))
-                        .isPresent());
+            .allMatch(member ->
+                member
+                    .filter(this::hasWanted)
+                    .filter(each -> each.view().leader().equals(leader.get().leader()))
+                    .isPresent());
   }
 
   private boolean hasWanted(Host host) {
     return run.plan().elections().stream()
-        .allMatch(
-            election ->
-                host.member(election.group())
-                    .filter(
-                        member ->
-                            versionOf(member) > ConfigurationId.FIRST.version()
-                                && hasWanted(member))
-                    .isPresent());
+        .allMatch(election ->
+            host.member(election.group())
+                .filter(member ->
+                    versionOf(member) > ConfigurationId.FIRST.version() && hasWanted(member))
+                .isPresent());
   }
 
   private boolean hasWanted(SimulatedMember member) {
@@ -191,11 +187,8 @@ final class Operator {
   private boolean hasLeftBootstrap(Host host) {
     return run.plan().elections().stream()
         .map(election -> host.member(election.group()))
-        .allMatch(
-            member ->
-                member
-                    .filter(each -> versionOf(each) != ConfigurationId.FIRST.version())
-                    .isPresent());
+        .allMatch(member ->
+            member.filter(each -> versionOf(each) != ConfigurationId.FIRST.version()).isPresent());
   }
 
   private static long versionOf(SimulatedMember member) {
@@ -207,12 +200,11 @@ final class Operator {
     return hosts.stream()
         .filter(host -> find(host).isPresent())
         .flatMap(host -> run.plan().elections().stream().map(each -> host.member(each.group())))
-        .allMatch(
-            member ->
-                member
-                    .flatMap(each -> each.view().cluster().configuration().member(lost.self().id()))
-                    .filter(ConfigurationMember::isIdentified)
-                    .isPresent());
+        .allMatch(member ->
+            member
+                .flatMap(each -> each.view().cluster().configuration().member(lost.self().id()))
+                .filter(ConfigurationMember::isIdentified)
+                .isPresent());
   }
 
   private void onChanged() {

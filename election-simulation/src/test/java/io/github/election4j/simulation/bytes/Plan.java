@@ -130,12 +130,11 @@ public record Plan(
         3,
         false,
         IntStream.range(0, groups)
-            .mapToObj(
-                i ->
-                    TestPlan.of(settings("g" + i, 1, 0.1, false))
-                        .timing(timing)
-                        .lease(lease)
-                        .settings())
+            .mapToObj(i ->
+                TestPlan.of(settings("g" + i, 1, 0.1, false))
+                    .timing(timing)
+                    .lease(lease)
+                    .settings())
             .toList(),
         Duration.ZERO,
         true,

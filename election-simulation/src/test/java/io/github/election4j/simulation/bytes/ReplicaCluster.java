@@ -49,15 +49,9 @@ final class ReplicaCluster implements ReplicaHosts {
     Set<GroupRecord.Exchange> exchanges = new HashSet<>();
     PromiseLedger promises = new PromiseLedger();
     groups =
-        Stream.generate(
-                () ->
-                    GroupRecord.of(
-                        run,
-                        plan.settings(),
-                        clocks,
-                        plan.demandsExclusivity(),
-                        promises,
-                        exchanges))
+        Stream.generate(() ->
+                GroupRecord.of(
+                    run, plan.settings(), clocks, plan.demandsExclusivity(), promises, exchanges))
             .limit(plan.applications())
             .toList();
     orchestrator = new Orchestrator(plan, run.timeline(), random, this);

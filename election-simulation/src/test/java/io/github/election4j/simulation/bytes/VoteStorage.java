@@ -43,19 +43,18 @@ final class VoteStorage {
 
   /** Reads a record after all earlier saves. The first call opens the file. */
   void load(String group, Consumer<Optional<VoteRecord>> receiver) {
-    executor.execute(
-        () -> {
-          try {
-            if (slots.isEmpty()) {
-              slots = Optional.of(new VoteSlots(FILE, disk));
-              commit.open(slots.get());
-            }
-            Optional<VoteRecord> record = slots.get().record(group);
-            results.executeAt(disk.idleAt(), () -> receiver.accept(record));
-          } catch (IOException refused) {
-            findings.report(Invariant.RECORD_OUTLIVES_PROCESS, refused.toString());
-          }
-        });
+    executor.execute(() -> {
+      try {
+        if (slots.isEmpty()) {
+          slots = Optional.of(new VoteSlots(FILE, disk));
+          commit.open(slots.get());
+        }
+        Optional<VoteRecord> record = slots.get().record(group);
+        results.executeAt(disk.idleAt(), () -> receiver.accept(record));
+      } catch (IOException refused) {
+        findings.report(Invariant.RECORD_OUTLIVES_PROCESS, refused.toString());
+      }
+    });
   }
 
   CompletableFuture<Long> save(String group, VoteRecord record) {

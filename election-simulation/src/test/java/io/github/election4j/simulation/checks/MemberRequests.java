@@ -99,11 +99,10 @@ public final class MemberRequests {
   /** Whether the leader of {@code term} was asked for members among which it may not lead. */
   boolean wasAskedToLeave(String leader, long term) {
     return leadership(term).all.stream()
-        .anyMatch(
-            request ->
-                request.members().stream()
-                    .noneMatch(
-                        each -> each.id().equals(leader) && each.voter() && each.priority() > 0));
+        .anyMatch(request ->
+            request.members().stream()
+                .noneMatch(
+                    each -> each.id().equals(leader) && each.voter() && each.priority() > 0));
   }
 
   public void stepped(int node, Step step) {

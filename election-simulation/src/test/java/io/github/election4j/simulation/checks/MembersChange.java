@@ -53,12 +53,9 @@ public record MembersChange(Configuration before, Configuration after) {
    */
   public boolean removesAnyOf(List<Member> members) {
     return members.stream()
-        .anyMatch(
-            member ->
-                (before.names(member.id()) && !after.names(member.id()))
-                    || (member.voter()
-                        && before.isVoter(member.id())
-                        && !after.isVoter(member.id())));
+        .anyMatch(member ->
+            (before.names(member.id()) && !after.names(member.id()))
+                || (member.voter() && before.isVoter(member.id()) && !after.isVoter(member.id())));
   }
 
   private Stream<String> changedIds() {
@@ -74,13 +71,9 @@ public record MembersChange(Configuration before, Configuration after) {
     return after
         .member(id)
         .filter(ConfigurationMember::isIdentified)
-        .flatMap(
-            next ->
-                founder.filter(
-                    old ->
-                        old.withPriority(next.priority())
-                            .withIdentity(next.identity())
-                            .equals(next)))
+        .flatMap(next ->
+            founder.filter(old ->
+                old.withPriority(next.priority()).withIdentity(next.identity()).equals(next)))
         .isPresent();
   }
 

@@ -123,10 +123,9 @@ public final class MembershipRules {
     requireConfirmed(node, configuration);
     toRemove
         .entrySet()
-        .removeIf(
-            wiped ->
-                configuration.id().isNewerThan(wiped.getValue())
-                    && !configuration.names(roster.id(wiped.getKey())));
+        .removeIf(wiped ->
+            configuration.id().isNewerThan(wiped.getValue())
+                && !configuration.names(roster.id(wiped.getKey())));
   }
 
   /** Whether the node's disk was wiped, and no configuration without it was confirmed since. */

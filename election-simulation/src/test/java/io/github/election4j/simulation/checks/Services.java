@@ -142,16 +142,13 @@ public final class Services {
             result.complete(reply);
             check();
           };
-      route.there(
-          () ->
-              callee
-                  .get()
-                  .ifPresent(
-                      process ->
-                          process.answer(
-                              question,
-                              reply ->
-                                  route.back(() -> platform.run(() -> onReply.accept(reply))))));
+      route.there(() ->
+          callee
+              .get()
+              .ifPresent(process ->
+                  process.answer(
+                      question,
+                      reply -> route.back(() -> platform.run(() -> onReply.accept(reply))))));
       return result;
     }
 

@@ -162,13 +162,12 @@ final class Excuses {
     return history
         .tenures()
         .filter(tenure -> tenure.gainedAt > earlier.startedAt)
-        .anyMatch(
-            tenure ->
-                tenure.process.earliestWallOf(
-                        tenure.process.startedAt > earlier.startedAt
-                            ? tenure.process.startedAt
-                            : tenure.gainedAt)
-                    < run.scheduledNanos);
+        .anyMatch(tenure ->
+            tenure.process.earliestWallOf(
+                    tenure.process.startedAt > earlier.startedAt
+                        ? tenure.process.startedAt
+                        : tenure.gainedAt)
+                < run.scheduledNanos);
   }
 
   /** Whether {@code atLeastOnceWithin} may repeat a run that has returned or thrown. */
@@ -312,17 +311,14 @@ final class Excuses {
         && lossesSince(closed.untilAt) == 0
         && history
             .possessionsOf(closed.job)
-            .allMatch(
-                each ->
-                    each.untilAt <= closed.untilAt
-                        || each.process.earliestWallOf(each.fromAt) > tick)
+            .allMatch(each ->
+                each.untilAt <= closed.untilAt || each.process.earliestWallOf(each.fromAt) > tick)
         && closed.process.tenures.stream()
-            .anyMatch(
-                tenure ->
-                    history.wasCalmBetween(tenure.gainedAt, closed.untilAt)
-                        && tenure.gainedAt + RECORD_NANOS < closed.untilAt
-                        && closed.untilAt < tenure.handOverAt
-                        && hadTimeToWrite(tenure, closed.untilAt));
+            .anyMatch(tenure ->
+                history.wasCalmBetween(tenure.gainedAt, closed.untilAt)
+                    && tenure.gainedAt + RECORD_NANOS < closed.untilAt
+                    && closed.untilAt < tenure.handOverAt
+                    && hadTimeToWrite(tenure, closed.untilAt));
   }
 
   private boolean hasHandedOverAfter(JobTenure tenure, long tick) {
@@ -376,18 +372,16 @@ final class Excuses {
               && hadTimeToWrite(tenure, tenure.gainedAt);
       boolean isKept =
           losses.stream()
-              .allMatch(
-                  loss ->
-                      loss.at < tenure.gainedAt || keptAt(loss) > tenure.gainedAt + RECORD_NANOS);
+              .allMatch(loss ->
+                  loss.at < tenure.gainedAt || keptAt(loss) > tenure.gainedAt + RECORD_NANOS);
       wasForgotten |= hasWritten && !isKept;
       // The record of this leader reached the later ones, so the job was not new to them.
       isBeforeRegistration &= !(hasWritten && isKept);
       isBeforeRegistration |=
           own.stream()
-              .anyMatch(
-                  each ->
-                      history.trueTimeOf(tick)
-                          <= each.fromAt + setBackNanos + each.process.skewNanos());
+              .anyMatch(each ->
+                  history.trueTimeOf(tick)
+                      <= each.fromAt + setBackNanos + each.process.skewNanos());
       if (isBeforeRegistration && own.stream().noneMatch(each -> each.spans(tenure))) {
         break;
       }
@@ -402,15 +396,13 @@ final class Excuses {
   private Stream<JobTenure> withOtherSchedule(Job job) {
     return history
         .tenures()
-        .filter(
-            tenure ->
-                history
-                    .possessions()
-                    .anyMatch(
-                        each ->
-                            each.job.name().equals(job.name())
-                                && !each.job.equals(job)
-                                && each.overlaps(tenure)));
+        .filter(tenure ->
+            history
+                .possessions()
+                .anyMatch(each ->
+                    each.job.name().equals(job.name())
+                        && !each.job.equals(job)
+                        && each.overlaps(tenure)));
   }
 
   boolean hadOtherSchedule(Job job) {

@@ -59,16 +59,15 @@ final class OldRunPromise {
         .filter(other -> !other.equals(process))
         .flatMap(JobProcess::running)
         .filter(old -> old.job.name().equals(run.job.name()))
-        .forEach(
-            old -> {
-              Optional<Overlap> excuse = excuse(old, run, idleAt);
-              excuse.ifPresent(overlap -> history.onOverlap(process.id, overlap));
-              process.require(
-                  excuse.isPresent(),
-                  Invariant.JOB_DOES_NOT_OVERLAP,
-                  run,
-                  "starts beside the old run of " + old.process().id);
-            });
+        .forEach(old -> {
+          Optional<Overlap> excuse = excuse(old, run, idleAt);
+          excuse.ifPresent(overlap -> history.onOverlap(process.id, overlap));
+          process.require(
+              excuse.isPresent(),
+              Invariant.JOB_DOES_NOT_OVERLAP,
+              run,
+              "starts beside the old run of " + old.process().id);
+        });
     findWait(run.job, run.tenure, idleAt)
         .filter(wait -> !run.byHand)
         .flatMap(OldRunWait::reachedLimit)
@@ -95,15 +94,14 @@ final class OldRunPromise {
       return Optional.of(Overlap.CALL);
     }
     return wait.reachedLimit()
-        .flatMap(
-            end ->
-                switch (end) {
-                  case OLD_RUN_ENDED -> Optional.empty();
-                  case REFUSAL -> Optional.of(Overlap.REFUSAL);
-                  case SILENCE -> Optional.of(Overlap.SILENCE);
-                  case HALF_OF_WINDOW -> Optional.of(Overlap.HALF_OF_WINDOW);
-                  case STUCK -> Optional.of(Overlap.STUCK);
-                });
+        .flatMap(end ->
+            switch (end) {
+              case OLD_RUN_ENDED -> Optional.empty();
+              case REFUSAL -> Optional.of(Overlap.REFUSAL);
+              case SILENCE -> Optional.of(Overlap.SILENCE);
+              case HALF_OF_WINDOW -> Optional.of(Overlap.HALF_OF_WINDOW);
+              case STUCK -> Optional.of(Overlap.STUCK);
+            });
   }
 
   /** Without this bound, a leader that reports no run would excuse every overlap. */
@@ -149,14 +147,13 @@ final class OldRunPromise {
     long sinceAt = isReading ? Math.max(idleAt, tenure.gainedAt) : NEVER;
     return process.copies.heldSince(job.name(), sinceAt).stream()
         .filter(copy -> hasUnknownEnd(copy.record()) && !hasReplaced(copy, job))
-        .flatMap(
-            copy ->
-                copy
-                    .record()
-                    .start()
-                    .flatMap(run -> process.contacts.leaderOf(run.term()))
-                    .map(leader -> newWait(job, tenure, copy, leader, idleAt))
-                    .stream())
+        .flatMap(copy ->
+            copy
+                .record()
+                .start()
+                .flatMap(run -> process.contacts.leaderOf(run.term()))
+                .map(leader -> newWait(job, tenure, copy, leader, idleAt))
+                .stream())
         .filter(wait -> wait.dueAt() <= process.now())
         .max(Comparator.comparingLong(OldRunWait::deadline));
   }

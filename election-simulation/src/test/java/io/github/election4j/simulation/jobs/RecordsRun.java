@@ -169,10 +169,9 @@ public final class RecordsRun implements Run {
   private void replay(String id) {
     sent.stream()
         .limit(Math.max(0, sent.size() - random.nextInt(12)))
-        .filter(
-            old ->
-                old.call.peer().equals(id)
-                    && old.call.request().term() == processes.get(id).view.term())
+        .filter(old ->
+            old.call.peer().equals(id)
+                && old.call.request().term() == processes.get(id).view.term())
         .toList()
         .forEach(old -> processes.get(id).answer(old.sender, old.call.request()));
   }
@@ -214,24 +213,22 @@ public final class RecordsRun implements Run {
     void write() {
       String name = "job" + random.nextInt(8);
       writer()
-          .ifPresent(
-              own -> {
-                // Like the timetable, the run withdraws a pending claim before it writes again.
-                pending.removeIf(old -> old.leader.equals(own) && old.record.name().equals(name));
-                long position =
-                    own.write(JobRecord.of(name, "", Instant.EPOCH, Optional.empty()), true);
-                pending.add(new Write(own, position, store.find(name).orElseThrow()));
-                expected = store.inOrder();
-              });
+          .ifPresent(own -> {
+            // Like the timetable, the run withdraws a pending claim before it writes again.
+            pending.removeIf(old -> old.leader.equals(own) && old.record.name().equals(name));
+            long position =
+                own.write(JobRecord.of(name, "", Instant.EPOCH, Optional.empty()), true);
+            pending.add(new Write(own, position, store.find(name).orElseThrow()));
+            expected = store.inOrder();
+          });
     }
 
     void flush() {
       writer()
-          .ifPresent(
-              own -> {
-                own.flush();
-                flushedTerm = readTerm;
-              });
+          .ifPresent(own -> {
+            own.flush();
+            flushedTerm = readTerm;
+          });
     }
 
     void poll() {
@@ -292,18 +289,16 @@ public final class RecordsRun implements Run {
 
     private void send(RecordCall call) {
       sent.add(new Sent(view.self(), call));
-      afterDelay(
-          () -> {
-            Optional<RecordMessage> reply =
-                processes.get(call.peer()).answer(view.self(), call.request());
-            afterDelay(
-                () -> {
-                  reply.ifPresentOrElse(
-                      message -> call.receiver().onReply(message, timeline.now()),
-                      () -> call.receiver().onFailure(timeline.now()));
-                  poll();
-                });
-          });
+      afterDelay(() -> {
+        Optional<RecordMessage> reply =
+            processes.get(call.peer()).answer(view.self(), call.request());
+        afterDelay(() -> {
+          reply.ifPresentOrElse(
+              message -> call.receiver().onReply(message, timeline.now()),
+              () -> call.receiver().onFailure(timeline.now()));
+          poll();
+        });
+      });
     }
 
     private Optional<RecordMessage> answer(String sender, RecordMessage request) {

@@ -145,45 +145,41 @@ public final class SimulatedEnvelopes implements Router.Receiver {
     Consumer<byte[]> answer = bytes -> back.accept(() -> complete(reply, call, bytes));
     Consumer<JobProcess> deliver =
         onArrival.andThen(callee -> callee.envelopes().receive(call.request(), answer));
-    route.there(
-        () -> {
-          Optional<JobProcess> callee = route.callee();
-          if (callee.isPresent() && !callee.get().envelopes().isRefusing) {
-            callee.get().platform.run(() -> deliver.accept(callee.get()));
-          } else if (callee.isPresent() || route.refuses()) {
-            back.accept(
-                () -> reply.completeExceptionally(new ConnectException("Connection refused")));
-          }
-        });
+    route.there(() -> {
+      Optional<JobProcess> callee = route.callee();
+      if (callee.isPresent() && !callee.get().envelopes().isRefusing) {
+        callee.get().platform.run(() -> deliver.accept(callee.get()));
+      } else if (callee.isPresent() || route.refuses()) {
+        back.accept(() -> reply.completeExceptionally(new ConnectException("Connection refused")));
+      }
+    });
   }
 
   /** Returns what to do when the question arrives, which may be never or several times. */
   @SuppressWarnings("FutureReturnValueIgnored") // The callback only takes notes.
   private Consumer<JobProcess> watchQuestion(String peer, CompletableFuture<Envelope> reply) {
     Question question = process.contacts.onAsked(peer);
-    reply.whenComplete(
-        (answer, failure) -> {
-          question.endedAt = process.now();
-          question.result =
-              switch (failure) {
-                case TimeoutException ignored -> Result.TIMED_OUT;
-                case ConnectException ignored -> Result.REFUSED;
-                case null, default -> Result.ANSWERED;
-              };
-        });
+    reply.whenComplete((answer, failure) -> {
+      question.endedAt = process.now();
+      question.result =
+          switch (failure) {
+            case TimeoutException ignored -> Result.TIMED_OUT;
+            case ConnectException ignored -> Result.REFUSED;
+            case null, default -> Result.ANSWERED;
+          };
+    });
     return callee -> question.mayRun = question.mayRun.or(callee.jobsUnderWay());
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The callback only takes notes.
   private void watchRecords(String peer, RecordMessage request, CompletableFuture<Envelope> reply) {
     if (request.kind() == Kind.READ) {
-      reply.whenComplete(
-          (answer, failure) -> {
-            process.memory.onReadEnded(request.term(), peer, failure == null);
-            if (failure == null) {
-              process.copies.onReadAnswered(decode(answer));
-            }
-          });
+      reply.whenComplete((answer, failure) -> {
+        process.memory.onReadEnded(request.term(), peer, failure == null);
+        if (failure == null) {
+          process.copies.onReadAnswered(decode(answer));
+        }
+      });
     } else if (request.kind() == Kind.APPEND) {
       process.copies.onAppendSent(request);
     }
@@ -266,12 +262,11 @@ public final class SimulatedEnvelopes implements Router.Receiver {
           "is not answered");
       return reply;
     }
-    return reply.whenComplete(
-        (answer, failure) -> {
-          if (failure == null && isAccepted(answer)) {
-            process.copies.onReceived(decode(request).records());
-          }
-        });
+    return reply.whenComplete((answer, failure) -> {
+      if (failure == null && isAccepted(answer)) {
+        process.copies.onReceived(decode(request).records());
+      }
+    });
   }
 
   @Override

@@ -180,13 +180,12 @@ final class Applications implements AutoCloseable {
     }
     Configuration stored = leader.view().cluster().configuration();
     return stated.stream()
-        .map(
-            member ->
-                stored
-                    .member(member.id())
-                    .filter(any -> member.priority() > 0)
-                    .map(own -> member.withPriority(own.priority()))
-                    .orElse(member))
+        .map(member ->
+            stored
+                .member(member.id())
+                .filter(any -> member.priority() > 0)
+                .map(own -> member.withPriority(own.priority()))
+                .orElse(member))
         .toList();
   }
 

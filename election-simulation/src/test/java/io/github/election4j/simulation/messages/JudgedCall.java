@@ -81,10 +81,8 @@ final class JudgedCall {
               .node()
               .store()
               .load()
-              .filter(
-                  disk ->
-                      MembersChange.areSame(
-                          update.members(), Configurations.of(disk.configuration())))
+              .filter(disk ->
+                  MembersChange.areSame(update.members(), Configurations.of(disk.configuration())))
               .isPresent();
     }
   }

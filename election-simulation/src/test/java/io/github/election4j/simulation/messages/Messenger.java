@@ -126,12 +126,11 @@ public final class Messenger {
       Consumer<PeerReply> reader) {
     OutgoingCall call = new OutgoingCall(request, reader);
     byte[] bytes = world.codec().encode(request);
-    soon(
-        () -> {
-          if (node.isRunning()) {
-            deliver(node, call, bytes, origin);
-          }
-        });
+    soon(() -> {
+      if (node.isRunning()) {
+        deliver(node, call, bytes, origin);
+      }
+    });
   }
 
   private void soon(Runnable arrival) {

@@ -223,9 +223,8 @@ final class PlanMaker {
   private static SimulationPlan.Faults faults(
       Map<FaultKind, Double> intervals, ClusterPlan cluster, SplittableRandom random) {
     Map<FaultKind, Long> inNanos = new EnumMap<>(FaultKind.class);
-    intervals.forEach(
-        (kind, inElections) ->
-            inNanos.put(kind, (long) (inElections * cluster.maxElectionNanos())));
+    intervals.forEach((kind, inElections) ->
+        inNanos.put(kind, (long) (inElections * cluster.maxElectionNanos())));
     long chaos = (10 + random.nextInt(40)) * cluster.maxElectionNanos();
     return new SimulationPlan.Faults(inNanos, chaos);
   }

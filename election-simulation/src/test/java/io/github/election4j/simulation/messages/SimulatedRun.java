@@ -220,10 +220,9 @@ public final class SimulatedRun implements Run {
     long leaders = leader.settings().promiseNanos();
     return cluster.nodes().stream()
         .filter(node -> cluster.isExpected(node, leader.view()))
-        .filter(
-            node ->
-                node.process().promiseInForceNanos()
-                    > Math.max(leaders, node.settings().promiseNanos()))
+        .filter(node ->
+            node.process().promiseInForceNanos()
+                > Math.max(leaders, node.settings().promiseNanos()))
         .map(SimulatedNode::id)
         .toList();
   }
@@ -374,12 +373,9 @@ public final class SimulatedRun implements Run {
         boolean reconnects = timeline.now() < reconnected;
         cluster.pass(cluster.plan().cluster().heartbeatNanos());
         if (reconnects) {
-          members.replaceAll(
-              old ->
-                  new Before(
-                      old.node(),
-                      old.role(),
-                      cluster.messenger().electionCallsOf(old.node().index())));
+          members.replaceAll(old ->
+              new Before(
+                  old.node(), old.role(), cluster.messenger().electionCallsOf(old.node().index())));
         }
         requireQuiet();
       }

@@ -69,11 +69,10 @@ final class SimulatedTransport implements NonBlockingTransport {
             process.now(),
             receiver,
             new AtomicBoolean());
-    process.output(
-        () -> {
-          timeouts.await(call, timeout.toNanos());
-          cluster.messenger().call(call);
-        });
+    process.output(() -> {
+      timeouts.await(call, timeout.toNanos());
+      cluster.messenger().call(call);
+    });
   }
 
   @Override
@@ -128,11 +127,10 @@ final class SimulatedTransport implements NonBlockingTransport {
   void requestArrives(OutgoingCall call, PeerRequest request, RequestHandler.Origin origin) {
     process
         .platform()
-        .run(
-            () -> {
-              acquit(request.header().sender().id());
-              process.handler().receive(request, origin, new SimulatedAnswer(call));
-            });
+        .run(() -> {
+          acquit(request.header().sender().id());
+          process.handler().receive(request, origin, new SimulatedAnswer(call));
+        });
   }
 
   /** The first reply to a call of this process, within its timeout. */
@@ -140,15 +138,14 @@ final class SimulatedTransport implements NonBlockingTransport {
     process.observer().replyArrives(reply, call);
     process
         .platform()
-        .run(
-            () -> {
-              acquit(call.peerId());
-              if (repeated.isPresent()) {
-                call.receiver().replied(reply, repeated.get().begin());
-              } else {
-                call.receiver().replied(reply);
-              }
-            });
+        .run(() -> {
+          acquit(call.peerId());
+          if (repeated.isPresent()) {
+            call.receiver().replied(reply, repeated.get().begin());
+          } else {
+            call.receiver().replied(reply);
+          }
+        });
   }
 
   /**

@@ -72,30 +72,25 @@ final class SimulatedWrites {
 
   private void succeed() {
     take()
-        .ifPresent(
-            write -> {
-              commit(write.record());
-              long tookNanos = process.now() - write.beganNanos();
-              process.platform().run(() -> write.result().complete(tookNanos));
-            });
+        .ifPresent(write -> {
+          commit(write.record());
+          long tookNanos = process.now() - write.beganNanos();
+          process.platform().run(() -> write.result().complete(tookNanos));
+        });
   }
 
   /** The record may be durable although the write fails. */
   private void fail() {
     take()
-        .ifPresent(
-            write -> {
-              failed = true;
-              node.cluster()
-                  .world()
-                  .trace()
-                  .add(node.index(), Trace.Verb.FAILS_TO_DO, write.record());
-              if (random.nextBoolean()) {
-                commit(write.record());
-              }
-              IOException reason = new IOException("the simulated disk failed");
-              process.platform().run(() -> write.result().completeExceptionally(reason));
-            });
+        .ifPresent(write -> {
+          failed = true;
+          node.cluster().world().trace().add(node.index(), Trace.Verb.FAILS_TO_DO, write.record());
+          if (random.nextBoolean()) {
+            commit(write.record());
+          }
+          IOException reason = new IOException("the simulated disk failed");
+          process.platform().run(() -> write.result().completeExceptionally(reason));
+        });
   }
 
   private Optional<Write> take() {

@@ -39,12 +39,11 @@ final class AddressPool {
   List<Integer> freeFor(int application) {
     return IntStream.range(0, plan.hosts())
         .filter(host -> !taken[host])
-        .filter(
-            host ->
-                lastHolder[host] == application
-                    || plan.listsPods()
-                    || plan.has(ReplicaPlan.Quirk.ADDRESSES_RETURN)
-                    || releasedAt[application][host] < timeline.now() - plan.stalenessNanos())
+        .filter(host ->
+            lastHolder[host] == application
+                || plan.listsPods()
+                || plan.has(ReplicaPlan.Quirk.ADDRESSES_RETURN)
+                || releasedAt[application][host] < timeline.now() - plan.stalenessNanos())
         .boxed()
         .toList();
   }

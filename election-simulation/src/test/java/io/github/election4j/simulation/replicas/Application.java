@@ -95,11 +95,10 @@ public final class Application {
    */
   public void unlistPausedLeader(long pauseNanos, long listedNanos, long aliveNanos) {
     leader()
-        .ifPresent(
-            pod -> {
-              pod.process().orElseThrow().pauseFor(pauseNanos);
-              pod.deleteByForce(listedNanos, aliveNanos);
-            });
+        .ifPresent(pod -> {
+          pod.process().orElseThrow().pauseFor(pauseNanos);
+          pod.deleteByForce(listedNanos, aliveNanos);
+        });
   }
 
   public void crashAny(long downNanos) {
@@ -160,17 +159,15 @@ public final class Application {
         && members.voterCount() == Math.min(5, (count - 1) | 1)
         && pods.all().stream()
             .map(pod -> pod.process().orElseThrow().view())
-            .allMatch(
-                view ->
-                    view.cluster().configuration().equals(members) && view.leader().isPresent());
+            .allMatch(view ->
+                view.cluster().configuration().equals(members) && view.leader().isPresent());
   }
 
   public String describe() {
     return pods.all().stream()
-        .map(
-            pod ->
-                "%n  %s: %s"
-                    .formatted(pod.id, pod.process().map(Replica::describe).orElse("does not run")))
+        .map(pod ->
+            "%n  %s: %s"
+                .formatted(pod.id, pod.process().map(Replica::describe).orElse("does not run")))
         .collect(Collectors.joining("", "application " + number, ""));
   }
 

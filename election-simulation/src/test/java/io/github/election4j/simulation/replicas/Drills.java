@@ -132,17 +132,16 @@ final class Drills {
    * two.
    */
   private void killAtChange(List<Pod> closing, int voters) {
-    application.whenMembersChange(
-        members -> {
-          if (members.stream().filter(Member::voter).count() != voters && random.nextInt(3) != 0) {
-            timeline.after(
-                0,
-                () ->
-                    closing.stream()
-                        .filter(pod -> pod.process().isPresent())
-                        .forEach(pod -> pod.lose(false, failoverNanos())));
-          }
-        });
+    application.whenMembersChange(members -> {
+      if (members.stream().filter(Member::voter).count() != voters && random.nextInt(3) != 0) {
+        timeline.after(
+            0,
+            () ->
+                closing.stream()
+                    .filter(pod -> pod.process().isPresent())
+                    .forEach(pod -> pod.lose(false, failoverNanos())));
+      }
+    });
   }
 
   /** The others must elect a caretaker, with the vote of the leader that closes. */

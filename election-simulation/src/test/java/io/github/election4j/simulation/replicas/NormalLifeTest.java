@@ -59,15 +59,14 @@ class NormalLifeTest {
       "Three replicas do not log any warning when they start, restart and stop one after another")
   void normalLife(Source source, int stalenessSeconds) {
     ReplicaRun run = run(source, stalenessSeconds * SECOND);
-    run.play(
-        application -> {
-          scale(run, application, 1, 2, 3);
-          pass(run, SlowRestart.NANOS);
-          assertTrue(application.areMembersRight(), run::report);
-          scale(run, application, 2, 3, 2, 3, 2, 3);
-          assertTrue(application.areMembersRight(), run::report);
-          scale(run, application, 2, 1, 0);
-        });
+    run.play(application -> {
+      scale(run, application, 1, 2, 3);
+      pass(run, SlowRestart.NANOS);
+      assertTrue(application.areMembersRight(), run::report);
+      scale(run, application, 2, 3, 2, 3, 2, 3);
+      assertTrue(application.areMembersRight(), run::report);
+      scale(run, application, 2, 1, 0);
+    });
     assertEquals(List.of(), warnings(run));
   }
 
@@ -77,11 +76,10 @@ class NormalLifeTest {
       "If the third of three replicas never starts, each of the other two replicas warns once")
   void neverStarts() {
     ReplicaRun run = run(Source.FIXED, 0);
-    run.play(
-        application -> {
-          application.pods.scale(2);
-          pass(run, 3 * SlowRestart.NANOS);
-        });
+    run.play(application -> {
+      application.pods.scale(2);
+      pass(run, 3 * SlowRestart.NANOS);
+    });
     assertEquals(2, count(run, "Waiting for 1 of 3 replicas to start"), run::report);
     assertEquals(2, warnings(run).size(), run::report);
   }
@@ -93,12 +91,11 @@ class NormalLifeTest {
           + " another the reduced fault tolerance")
   void neverReturns() {
     ReplicaRun run = run(Source.FIXED, 0);
-    run.play(
-        application -> {
-          scale(run, application, 3, 2);
-          assertEquals(List.of(), warnings(run));
-          pass(run, 3 * SlowRestart.NANOS);
-        });
+    run.play(application -> {
+      scale(run, application, 3, 2);
+      assertEquals(List.of(), warnings(run));
+      pass(run, 3 * SlowRestart.NANOS);
+    });
     assertEquals(1, count(run, "Only 2 replicas are reachable."), run::report);
     assertEquals(1, count(run, "Waiting for 1 of 3 replicas to start"), run::report);
   }

@@ -91,9 +91,8 @@ public final class Orchestrator {
 
   /** The one may be an observer, which only a caretaker can make a voter. */
   private void leaveOneEligible() {
-    applications.forEach(
-        application ->
-            application.pods.all().forEach(pod -> pod.process().orElseThrow().setEligible(false)));
+    applications.forEach(application ->
+        application.pods.all().forEach(pod -> pod.process().orElseThrow().setEligible(false)));
     timeline.runUntil(timeline.now() + 3 * SECOND);
     Map<Application, Replica> sole = new HashMap<>();
     for (Application application : applications) {

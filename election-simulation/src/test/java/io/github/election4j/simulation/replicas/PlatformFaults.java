@@ -214,9 +214,8 @@ final class PlatformFaults {
         SECOND,
         () -> {
           cutOff(Stream.concat(old.stream(), stranded.stream()).collect(Collectors.toSet()), nanos);
-          old.forEach(
-              host ->
-                  target.pods.addAt(host).ifPresent(pod -> pod.setFresher(!stranded.isEmpty())));
+          old.forEach(host ->
+              target.pods.addAt(host).ifPresent(pod -> pod.setFresher(!stranded.isEmpty())));
         });
   }
 
@@ -282,11 +281,10 @@ final class PlatformFaults {
     for (Pod pod : target.pods.all()) {
       if (pod.equals(first) || (most && random.nextInt(5) != 0)) {
         pod.process()
-            .ifPresent(
-                process -> {
-                  process.setEligible(false);
-                  timeline.after(nanos, () -> process.setEligible(true));
-                });
+            .ifPresent(process -> {
+              process.setEligible(false);
+              timeline.after(nanos, () -> process.setEligible(true));
+            });
       }
     }
   }

@@ -258,11 +258,10 @@ public final class Pods {
     List<Integer> freed = pods.stream().map(pod -> pod.host).toList();
     wanted = 0;
     all()
-        .forEach(
-            pod -> {
-              pod.terminating = true;
-              pod.remove();
-            });
+        .forEach(pod -> {
+          pod.terminating = true;
+          pod.remove();
+        });
     return freed;
   }
 

@@ -101,11 +101,10 @@ public final class ReplicaRun implements Run, ReplicaHosts {
 
   @Override
   public void run() {
-    runSilently(
-        () -> {
-          orchestrator.run();
-          services.ifPresent(Services::awaitLearned);
-        });
+    runSilently(() -> {
+      orchestrator.run();
+      services.ifPresent(Services::awaitLearned);
+    });
   }
 
   /** Gives the replicas service addresses. Call before {@link #run}. */

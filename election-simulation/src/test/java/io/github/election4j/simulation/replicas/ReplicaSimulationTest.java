@@ -89,17 +89,16 @@ class ReplicaSimulationTest {
             ReplicaPlan.Source.NAME, 70 * Nanos.SECOND, Set.of(), ReplicaPlan.Fault.ROLL);
     for (long seed = 1; seed <= seedsUpTo(3); seed++) {
       ReplicaRun run = new ReplicaRun(plan, seed);
-      run.play(
-          application -> {
-            application.pods.scale(3);
-            run.timeline().runUntil(160 * Nanos.SECOND);
-            assertTrue(application.areMembersRight(), run::report);
-            application.watchGaps();
-            application.pods.roll(1);
-            // Each pod takes up to half a second to start, and as long to close.
-            run.timeline().runUntil(run.timeline().now() + 4 * Nanos.SECOND);
-            assertTrue(application.areMembersRight(), run::report);
-          });
+      run.play(application -> {
+        application.pods.scale(3);
+        run.timeline().runUntil(160 * Nanos.SECOND);
+        assertTrue(application.areMembersRight(), run::report);
+        application.watchGaps();
+        application.pods.roll(1);
+        // Each pod takes up to half a second to start, and as long to close.
+        run.timeline().runUntil(run.timeline().now() + 4 * Nanos.SECOND);
+        assertTrue(application.areMembersRight(), run::report);
+      });
     }
   }
 
@@ -115,26 +114,25 @@ class ReplicaSimulationTest {
             .withHosts(fixed ? 5 : 7);
     for (long seed = 1; seed <= seedsUpTo(12); seed++) {
       ReplicaRun run = new ReplicaRun(plan, seed);
-      run.play(
-          application -> {
-            application.pods.scale(5);
-            run.timeline().runUntil(10 * Nanos.SECOND);
-            int before = application.leaderships();
-            if (fixed) {
-              // Each pod returns at its address, which is the only free one.
-              for (Pods.Pod pod : application.pods.all()) {
-                pod.terminate(plan.closeNanos(), 0);
-                run.timeline().runUntil(run.timeline().now() + 3 * Nanos.SECOND);
-              }
-            } else {
-              application.pods.roll(1);
-              run.timeline().runUntil(40 * Nanos.SECOND);
-            }
-            assertTrue(application.areMembersRight(), run::report);
-            // The second move is needed if the leader closes before any new pod votes.
-            int moves = application.leaderships() - before;
-            assertTrue(moves == 1 || moves == 2, () -> moves + " moves: " + run.report());
-          });
+      run.play(application -> {
+        application.pods.scale(5);
+        run.timeline().runUntil(10 * Nanos.SECOND);
+        int before = application.leaderships();
+        if (fixed) {
+          // Each pod returns at its address, which is the only free one.
+          for (Pods.Pod pod : application.pods.all()) {
+            pod.terminate(plan.closeNanos(), 0);
+            run.timeline().runUntil(run.timeline().now() + 3 * Nanos.SECOND);
+          }
+        } else {
+          application.pods.roll(1);
+          run.timeline().runUntil(40 * Nanos.SECOND);
+        }
+        assertTrue(application.areMembersRight(), run::report);
+        // The second move is needed if the leader closes before any new pod votes.
+        int moves = application.leaderships() - before;
+        assertTrue(moves == 1 || moves == 2, () -> moves + " moves: " + run.report());
+      });
     }
   }
 
@@ -145,27 +143,26 @@ class ReplicaSimulationTest {
           + " over while the API server is down")
   void restWithoutApiServer() {
     ReplicaRun run = podsRun(1);
-    run.play(
-        application -> {
-          application.pods.scale(7);
-          run.timeline().runUntil(10 * Nanos.SECOND);
-          assertTrue(application.areMembersRight(), run::report);
-          int before = application.list.records.reads();
-          run.timeline().runUntil(70 * Nanos.SECOND);
-          assertEquals(3, application.list.records.reads() - before);
+    run.play(application -> {
+      application.pods.scale(7);
+      run.timeline().runUntil(10 * Nanos.SECOND);
+      assertTrue(application.areMembersRight(), run::report);
+      int before = application.list.records.reads();
+      run.timeline().runUntil(70 * Nanos.SECOND);
+      assertEquals(3, application.list.records.reads() - before);
 
-          application.list.breakFor(60 * Nanos.SECOND);
-          application.leader().orElseThrow().crash(Nanos.SECOND);
-          run.timeline().runUntil(71 * Nanos.SECOND);
-          assertTrue(application.leader().isPresent(), run::report);
+      application.list.breakFor(60 * Nanos.SECOND);
+      application.leader().orElseThrow().crash(Nanos.SECOND);
+      run.timeline().runUntil(71 * Nanos.SECOND);
+      assertTrue(application.leader().isPresent(), run::report);
 
-          application.pods.all().forEach(pod -> pod.crash(Nanos.SECOND));
-          run.timeline().runUntil(129 * Nanos.SECOND);
-          assertEquals(2, application.leaderships(), run::report);
-          // A lookup that hangs is given up to twice as long as the outage has lasted.
-          run.timeline().runUntil(250 * Nanos.SECOND);
-          assertTrue(application.areMembersRight(), run::report);
-        });
+      application.pods.all().forEach(pod -> pod.crash(Nanos.SECOND));
+      run.timeline().runUntil(129 * Nanos.SECOND);
+      assertEquals(2, application.leaderships(), run::report);
+      // A lookup that hangs is given up to twice as long as the outage has lasted.
+      run.timeline().runUntil(250 * Nanos.SECOND);
+      assertTrue(application.areMembersRight(), run::report);
+    });
   }
 
   @ParameterizedTest
@@ -173,22 +170,21 @@ class ReplicaSimulationTest {
   @DisplayName("A running replica leaves its cluster if its pod is force-deleted")
   void leaveWithoutRecord(boolean leads) {
     ReplicaRun run = podsRun(1);
-    run.play(
-        application -> {
-          application.pods.scale(4);
-          run.timeline().runUntil(10 * Nanos.SECOND);
-          Pods.Pod deleted =
-              application.pods.all().stream()
-                  .filter(pod -> pod.isLeader() == leads)
-                  .findFirst()
-                  .orElseThrow();
-          application.list.records.delete(deleted.record);
-          run.timeline().runUntil(40 * Nanos.SECOND);
-          assertEquals(Configuration.NONE, deleted.configuration(), run::report);
-          Configuration members = application.leader().orElseThrow().configuration();
-          assertEquals(3, members.members().size(), run::report);
-          assertFalse(members.names(deleted.id), run::report);
-        });
+    run.play(application -> {
+      application.pods.scale(4);
+      run.timeline().runUntil(10 * Nanos.SECOND);
+      Pods.Pod deleted =
+          application.pods.all().stream()
+              .filter(pod -> pod.isLeader() == leads)
+              .findFirst()
+              .orElseThrow();
+      application.list.records.delete(deleted.record);
+      run.timeline().runUntil(40 * Nanos.SECOND);
+      assertEquals(Configuration.NONE, deleted.configuration(), run::report);
+      Configuration members = application.leader().orElseThrow().configuration();
+      assertEquals(3, members.members().size(), run::report);
+      assertFalse(members.names(deleted.id), run::report);
+    });
   }
 
   @ParameterizedTest
@@ -200,24 +196,23 @@ class ReplicaSimulationTest {
   void handOverWithoutToken(int pods, int deleted) {
     for (long seed = 1; seed <= seedsUpTo(4); seed++) {
       ReplicaRun run = podsRun(seed);
-      run.play(
-          application -> {
-            application.pods.scale(pods);
-            run.timeline().runUntil(10 * Nanos.SECOND);
-            Configuration before = application.leader().orElseThrow().configuration();
-            List<Pods.Pod> gone =
-                application.pods.all().stream()
-                    .sorted(Comparator.comparing(pod -> !pod.isLeader()))
-                    .limit(deleted)
-                    .toList();
-            gone.forEach(pod -> deleteByForce(pod, application));
-            run.timeline().runUntil(45 * Nanos.SECOND);
-            Pods.Pod leader = application.leader().orElseThrow();
-            // A deleted pod that stayed a member could get the leadership back.
-            assertTrue(
-                gone.stream().noneMatch(pod -> leader.configuration().names(pod.id)), run::report);
-            assertEquals(before.origin(), leader.configuration().origin(), run::report);
-          });
+      run.play(application -> {
+        application.pods.scale(pods);
+        run.timeline().runUntil(10 * Nanos.SECOND);
+        Configuration before = application.leader().orElseThrow().configuration();
+        List<Pods.Pod> gone =
+            application.pods.all().stream()
+                .sorted(Comparator.comparing(pod -> !pod.isLeader()))
+                .limit(deleted)
+                .toList();
+        gone.forEach(pod -> deleteByForce(pod, application));
+        run.timeline().runUntil(45 * Nanos.SECOND);
+        Pods.Pod leader = application.leader().orElseThrow();
+        // A deleted pod that stayed a member could get the leadership back.
+        assertTrue(
+            gone.stream().noneMatch(pod -> leader.configuration().names(pod.id)), run::report);
+        assertEquals(before.origin(), leader.configuration().origin(), run::report);
+      });
     }
   }
 
@@ -229,23 +224,22 @@ class ReplicaSimulationTest {
           + " hand-over per replica")
   void outlastLateTokens(int pods) {
     ReplicaRun run = podsRun(1);
-    run.play(
-        application -> {
-          application.pods.scale(pods);
-          run.timeline().runUntil(10 * Nanos.SECOND);
-          long origin = application.leader().orElseThrow().configuration().origin();
-          int before = application.leaderships();
-          application
-              .pods
-              .all()
-              .forEach(pod -> application.list.refuseTokenFor(pod.host, 120 * Nanos.SECOND));
-          application.watchGaps();
-          run.timeline().runUntil(160 * Nanos.SECOND);
-          assertTrue(application.areMembersRight(), run::report);
-          assertEquals(origin, application.leader().orElseThrow().configuration().origin());
-          int moves = application.leaderships() - before;
-          assertTrue(pods == 1 ? moves == 0 : moves >= 1 && moves <= pods, run::report);
-        });
+    run.play(application -> {
+      application.pods.scale(pods);
+      run.timeline().runUntil(10 * Nanos.SECOND);
+      long origin = application.leader().orElseThrow().configuration().origin();
+      int before = application.leaderships();
+      application
+          .pods
+          .all()
+          .forEach(pod -> application.list.refuseTokenFor(pod.host, 120 * Nanos.SECOND));
+      application.watchGaps();
+      run.timeline().runUntil(160 * Nanos.SECOND);
+      assertTrue(application.areMembersRight(), run::report);
+      assertEquals(origin, application.leader().orElseThrow().configuration().origin());
+      int moves = application.leaderships() - before;
+      assertTrue(pods == 1 ? moves == 0 : moves >= 1 && moves <= pods, run::report);
+    });
   }
 
   @ParameterizedTest
@@ -256,23 +250,22 @@ class ReplicaSimulationTest {
           + " rejected every pod's token")
   void handOverAfterLateTokens(int pods) {
     ReplicaRun run = podsRun(1);
-    run.play(
-        application -> {
-          application.pods.scale(pods);
-          run.timeline().runUntil(10 * Nanos.SECOND);
-          application
-              .pods
-              .all()
-              .forEach(pod -> application.list.refuseTokenFor(pod.host, 60 * Nanos.SECOND));
-          run.timeline().runUntil(65 * Nanos.SECOND);
-          Pods.Pod deleted = application.leader().orElseThrow();
-          deleteByForce(deleted, application);
-          run.timeline().runUntil(75 * Nanos.SECOND);
-          application.pods.scale(pods + 1);
-          run.timeline().runUntil(100 * Nanos.SECOND);
-          assertFalse(
-              application.leader().orElseThrow().configuration().names(deleted.id), run::report);
-        });
+    run.play(application -> {
+      application.pods.scale(pods);
+      run.timeline().runUntil(10 * Nanos.SECOND);
+      application
+          .pods
+          .all()
+          .forEach(pod -> application.list.refuseTokenFor(pod.host, 60 * Nanos.SECOND));
+      run.timeline().runUntil(65 * Nanos.SECOND);
+      Pods.Pod deleted = application.leader().orElseThrow();
+      deleteByForce(deleted, application);
+      run.timeline().runUntil(75 * Nanos.SECOND);
+      application.pods.scale(pods + 1);
+      run.timeline().runUntil(100 * Nanos.SECOND);
+      assertFalse(
+          application.leader().orElseThrow().configuration().names(deleted.id), run::report);
+    });
   }
 
   private static void deleteByForce(Pods.Pod pod, Application application) {
@@ -305,10 +298,7 @@ class ReplicaSimulationTest {
     assertTrue(
         LongStream.rangeClosed(1, 10)
             .mapToObj(seed -> new ReplicaRun(ReplicaPlan.lying(), seed).violation())
-            .anyMatch(
-                found ->
-                    found
-                        .map(Violation::invariant)
-                        .equals(Optional.of(Invariant.ONE_ACTIVE_LEADER))));
+            .anyMatch(found ->
+                found.map(Violation::invariant).equals(Optional.of(Invariant.ONE_ACTIVE_LEADER))));
   }
 }

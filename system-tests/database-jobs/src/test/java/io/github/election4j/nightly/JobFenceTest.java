@@ -128,11 +128,10 @@ class JobFenceTest {
     fence = new JobFence(new JdbcTemplate(proxy));
     transactions = new TransactionTemplate(new JdbcTransactionManager(proxy));
     acquire(JOB, 7);
-    transactions.executeWithoutResult(
-        status -> {
-          fence.acquire(JOB, 8);
-          status.setRollbackOnly();
-        });
+    transactions.executeWithoutResult(status -> {
+      fence.acquire(JOB, 8);
+      status.setRollbackOnly();
+    });
     assertEquals(7, storedTerm());
   }
 

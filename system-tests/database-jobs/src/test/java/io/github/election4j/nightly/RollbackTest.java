@@ -353,11 +353,10 @@ class RollbackTest {
         LONG_GRACE,
         (run, bank, election) -> {
           debitAndAwaitHandOver(run);
-          bank.required(
-              () -> {
-                assertThrows(IOException.class, () -> bank.required(RollbackTest::fail));
-                insert(PROGRESS);
-              });
+          bank.required(() -> {
+            assertThrows(IOException.class, () -> bank.required(RollbackTest::fail));
+            insert(PROGRESS);
+          });
         });
 
     assertRowsAfterShutdown(DEBIT, PROGRESS);

@@ -112,11 +112,9 @@ final class Faults {
       return false;
     }
     Optional<String> line = jvm.get().debugger().hold(point, steps, trigger, timeout);
-    line.ifPresent(
-        at ->
-            count(
-                "hold",
-                "%s, %d steps after %s, at %s".formatted(cluster.id(host), steps, point, at)));
+    line.ifPresent(at ->
+        count(
+            "hold", "%s, %d steps after %s, at %s".formatted(cluster.id(host), steps, point, at)));
     return line.isPresent();
   }
 

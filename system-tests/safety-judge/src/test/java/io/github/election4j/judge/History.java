@@ -64,9 +64,8 @@ final class History {
   /** The leader of each group that had an active one after {@code nanos}. */
   synchronized Map<String, String> leadersActiveAfter(long nanos) {
     Map<String, String> leaders = new HashMap<>();
-    checkers.forEach(
-        (group, checker) ->
-            checker.leaderActiveAfter(nanos).ifPresent(id -> leaders.put(group, id)));
+    checkers.forEach((group, checker) ->
+        checker.leaderActiveAfter(nanos).ifPresent(id -> leaders.put(group, id)));
     return leaders;
   }
 

@@ -24,10 +24,9 @@ final class MemberList {
   static List<Member> parse(String text) {
     return Stream.of(text.split(","))
         .map(each -> each.split("/"))
-        .map(
-            parts ->
-                new Member(
-                    parts[0], parts[1], Integer.parseInt(parts[2]), Boolean.parseBoolean(parts[3])))
+        .map(parts ->
+            new Member(
+                parts[0], parts[1], Integer.parseInt(parts[2]), Boolean.parseBoolean(parts[3])))
         .toList();
   }
 }

@@ -82,12 +82,11 @@ final class Round {
   /** Host 0 always has a slow disk; most others use the library's own vote store. */
   private List<Cluster.Host> drawHosts() {
     return IntStream.range(0, topology.hosts())
-        .mapToObj(
-            host ->
-                new Cluster.Host(
-                    options.classPath(host),
-                    host == 0 || random.nextInt(4) == 0,
-                    Stretching.draw(random)))
+        .mapToObj(host ->
+            new Cluster.Host(
+                options.classPath(host),
+                host == 0 || random.nextInt(4) == 0,
+                Stretching.draw(random)))
         .toList();
   }
 

@@ -163,11 +163,10 @@ final class SafetyChecker {
 
   private boolean handedOver(Incarnation leader, long term) {
     return handOverEnds.entrySet().stream()
-        .anyMatch(
-            range ->
-                range.getKey().leader().equals(leader)
-                    && range.getKey().fromTerm() <= term
-                    && term <= range.getValue());
+        .anyMatch(range ->
+            range.getKey().leader().equals(leader)
+                && range.getKey().fromTerm() <= term
+                && term <= range.getValue());
   }
 
   private Optional<Violation> checkRestart(Incarnation source, long startTerm) {
@@ -175,14 +174,13 @@ final class SafetyChecker {
         .filter(durable -> durable.member().equals(source.member()))
         .filter(durable -> durable.byNanos() < source.launchNanos() && durable.term() > startTerm)
         .findFirst()
-        .map(
-            durable ->
-                violation(
-                    Kind.TERM_WENT_BACK,
-                    "%s restarted in term %d after term %d",
-                    source.member(),
-                    startTerm,
-                    durable.term()));
+        .map(durable ->
+            violation(
+                Kind.TERM_WENT_BACK,
+                "%s restarted in term %d after term %d",
+                source.member(),
+                startTerm,
+                durable.term()));
   }
 
   private Violation overlap(

@@ -17,13 +17,12 @@ class DbSchedulerJobs {
   @Bean
   static Task<Void> report(@Value("${report.cron}") String cron) {
     return Tasks.recurring("report", Schedules.cron(cron))
-        .execute(
-            (instance, context) -> {
-              try {
-                Work.report();
-              } catch (InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        .execute((instance, context) -> {
+          try {
+            Work.report();
+          } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+          }
+        });
   }
 }

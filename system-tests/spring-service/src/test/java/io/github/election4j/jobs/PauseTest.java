@@ -45,15 +45,14 @@ class PauseTest {
                 "--spring.main.banner-mode=off",
                 "--logging.level.root=off")) {
       Election election = context.getBean(Election.class);
-      election.whileLeader(
-          leadership -> {
-            steps.add("began");
-            try {
-              new CountDownLatch(1).await();
-            } finally {
-              steps.add("ended");
-            }
-          });
+      election.whileLeader(leadership -> {
+        steps.add("began");
+        try {
+          new CountDownLatch(1).await();
+        } finally {
+          steps.add("ended");
+        }
+      });
       assertEquals("began", steps.take());
 
       ConfigurableApplicationContext.class.getMethod(CAN_PAUSE ? "pause" : "stop").invoke(context);

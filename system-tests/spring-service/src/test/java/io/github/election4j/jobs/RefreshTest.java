@@ -70,12 +70,11 @@ class RefreshTest {
     Map<String, Object> values = new ConcurrentHashMap<>(Map.of("title", "one", "delay", "1h"));
     try (ConfigurableApplicationContext service =
         new SpringApplicationBuilder(Service.class)
-            .initializers(
-                context ->
-                    context
-                        .getEnvironment()
-                        .getPropertySources()
-                        .addFirst(new MapPropertySource("values", values)))
+            .initializers(context ->
+                context
+                    .getEnvironment()
+                    .getPropertySources()
+                    .addFirst(new MapPropertySource("values", values)))
             .run(
                 "--election.standalone=true",
                 "--management.endpoints.web.exposure.include=scheduledtasks",

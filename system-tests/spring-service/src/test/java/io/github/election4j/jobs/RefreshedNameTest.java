@@ -69,12 +69,11 @@ class RefreshedNameTest {
     service =
         new SpringApplicationBuilder(Service.class, Reports.class)
             .web(WebApplicationType.NONE)
-            .initializers(
-                context ->
-                    context
-                        .getEnvironment()
-                        .getPropertySources()
-                        .addFirst(new MapPropertySource("delays", delays)))
+            .initializers(context ->
+                context
+                    .getEnvironment()
+                    .getPropertySources()
+                    .addFirst(new MapPropertySource("delays", delays)))
             .run(
                 "--election.standalone=true",
                 "--spring.main.banner-mode=off",

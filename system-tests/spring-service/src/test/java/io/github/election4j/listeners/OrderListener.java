@@ -41,15 +41,14 @@ class OrderListener {
 
   @EventListener(ApplicationStartedEvent.class)
   void listenWhileLeader() {
-    election.whileLeader(
-        leadership -> {
-          try {
-            container().start();
-            new CountDownLatch(1).await();
-          } finally {
-            container().stop();
-          }
-        });
+    election.whileLeader(leadership -> {
+      try {
+        container().start();
+        new CountDownLatch(1).await();
+      } finally {
+        container().stop();
+      }
+    });
   }
 
   @JmsListener(id = "orders", destination = "orders")

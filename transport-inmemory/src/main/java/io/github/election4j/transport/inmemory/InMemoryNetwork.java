@@ -124,21 +124,19 @@ public final class InMemoryNetwork implements AutoCloseable {
    * @param address the address of the member
    */
   public void isolate(String address) {
-    change(
-        () -> {
-          isolated.add(address);
-          openDespiteIsolation.removeIf(direction -> direction.touches(address));
-        });
+    change(() -> {
+      isolated.add(address);
+      openDespiteIsolation.removeIf(direction -> direction.touches(address));
+    });
   }
 
   /** Undoes every cut and isolation. The qualities of the links stay as they are. */
   public void heal() {
-    change(
-        () -> {
-          cut.clear();
-          isolated.clear();
-          openDespiteIsolation.clear();
-        });
+    change(() -> {
+      cut.clear();
+      isolated.clear();
+      openDespiteIsolation.clear();
+    });
   }
 
   /**
@@ -150,11 +148,10 @@ public final class InMemoryNetwork implements AutoCloseable {
    */
   public void heal(String a, String b) {
     List<Direction> both = List.of(new Direction(a, b), new Direction(b, a));
-    change(
-        () -> {
-          cut.removeAll(both);
-          openDespiteIsolation.addAll(both);
-        });
+    change(() -> {
+      cut.removeAll(both);
+      openDespiteIsolation.addAll(both);
+    });
   }
 
   /**
@@ -163,11 +160,10 @@ public final class InMemoryNetwork implements AutoCloseable {
    * @param quality delay, loss, duplication and reordering
    */
   public void quality(LinkQuality quality) {
-    change(
-        () -> {
-          this.quality = quality;
-          qualities.clear();
-        });
+    change(() -> {
+      this.quality = quality;
+      qualities.clear();
+    });
   }
 
   /**
@@ -250,11 +246,10 @@ public final class InMemoryNetwork implements AutoCloseable {
 
   /** Draws one for a message into a cut too, so that a cut does not shift later draws. */
   List<Long> nextFate(Direction direction) {
-    return locked(
-        () ->
-            sources
-                .computeIfAbsent(direction, key -> new FateSource(seed, key))
-                .next(qualities.getOrDefault(direction, quality)));
+    return locked(() ->
+        sources
+            .computeIfAbsent(direction, key -> new FateSource(seed, key))
+            .next(qualities.getOrDefault(direction, quality)));
   }
 
   private <T> T locked(Supplier<T> reading) {
@@ -303,14 +298,13 @@ public final class InMemoryNetwork implements AutoCloseable {
     Thread thread =
         Thread.ofVirtual()
             .name(name)
-            .unstarted(
-                () -> {
-                  try {
-                    travel.run();
-                  } finally {
-                    travelling.remove(Thread.currentThread());
-                  }
-                });
+            .unstarted(() -> {
+              try {
+                travel.run();
+              } finally {
+                travelling.remove(Thread.currentThread());
+              }
+            });
     travelling.add(thread);
     thread.start();
   }

@@ -181,17 +181,16 @@ class BusyPortTest {
       endpoint
           .port()
           .loop()
-          .execute(
-              () -> {
-                for (int call = 0; call < SLOW; call++) {
-                  endpoint.send(peer, Node.heartbeat(1), Duration.ofNanos(1), new Slow());
-                }
-                try {
-                  follower.send(Frame.echo(beat.correlation(), FIRST));
-                } catch (IOException broken) {
-                  order.add(broken.toString());
-                }
-              });
+          .execute(() -> {
+            for (int call = 0; call < SLOW; call++) {
+              endpoint.send(peer, Node.heartbeat(1), Duration.ofNanos(1), new Slow());
+            }
+            try {
+              follower.send(Frame.echo(beat.correlation(), FIRST));
+            } catch (IOException broken) {
+              order.add(broken.toString());
+            }
+          });
       assertBeatPassed();
     }
   }

@@ -27,12 +27,11 @@ class ConnectErrorsTest {
 
     public static void main(String[] words) throws InterruptedException {
       Thread.ofVirtual()
-          .start(
-              () ->
-                  System.exit(
-                      ConnectErrors.classify(new IOException("x")).getMessage().equals("x")
-                          ? LEARNT
-                          : 1))
+          .start(() ->
+              System.exit(
+                  ConnectErrors.classify(new IOException("x")).getMessage().equals("x")
+                      ? LEARNT
+                      : 1))
           .join();
     }
   }

@@ -127,13 +127,12 @@ class HeartbeatCostTest {
               + NioInternals.turns(leaders.getFirst().port().loop());
       for (int round = 0; round < ROUNDS; round++) {
         List<ReplyFuture> replies = new ArrayList<>();
-        Turn.take(
-            () -> {
-              for (Endpoint leader : leaders) {
-                replies.add(new ReplyFuture());
-                leader.send(to, Node.heartbeat(1), RPC_TIMEOUT, replies.getLast());
-              }
-            });
+        Turn.take(() -> {
+          for (Endpoint leader : leaders) {
+            replies.add(new ReplyFuture());
+            leader.send(to, Node.heartbeat(1), RPC_TIMEOUT, replies.getLast());
+          }
+        });
         for (ReplyFuture reply : replies) {
           assertInstanceOf(HeartbeatReply.class, reply.await());
         }

@@ -81,10 +81,9 @@ class OperatorCallTest {
   void isInterruptible() throws Exception {
     try (Node silent = Node.openOnly(Member.of("a", FreePorts.nextAddress()))) {
       FutureTask<Object> asking =
-          new FutureTask<>(
-              () ->
-                  SocketTransport.ask(
-                      silent.member.address(), Node.GROUP, new StatusRequest(), Node.TIMEOUT));
+          new FutureTask<>(() ->
+              SocketTransport.ask(
+                  silent.member.address(), Node.GROUP, new StatusRequest(), Node.TIMEOUT));
       Thread thread = Thread.ofPlatform().start(asking);
       thread.interrupt();
       ExecutionException ended =
@@ -104,10 +103,8 @@ class OperatorCallTest {
       Thread caller =
           Thread.ofPlatform()
               .start(
-                  new FutureTask<>(
-                      () ->
-                          SocketTransport.ask(
-                              address, Node.GROUP, new StatusRequest(), Node.TIMEOUT)));
+                  new FutureTask<>(() ->
+                      SocketTransport.ask(address, Node.GROUP, new StatusRequest(), Node.TIMEOUT)));
       Await.until("it asks", () -> isAsked(address));
       caller.interrupt();
       Await.until("it has ended", () -> !isAsked(address));
@@ -127,11 +124,10 @@ class OperatorCallTest {
   void awaitsAReachablePort() throws Exception {
     int port = FreePorts.next();
     FutureTask<Boolean> waiting =
-        new FutureTask<>(
-            () -> {
-              SocketTransport.awaitReachable("localhost:" + port, Node.TIMEOUT);
-              return true;
-            });
+        new FutureTask<>(() -> {
+          SocketTransport.awaitReachable("localhost:" + port, Node.TIMEOUT);
+          return true;
+        });
     Thread waiter = Thread.ofPlatform().start(waiting);
     assertThrows(
         TimeoutException.class,

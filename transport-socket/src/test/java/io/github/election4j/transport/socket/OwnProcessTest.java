@@ -90,13 +90,12 @@ class OwnProcessTest {
     public static void main(String[] arguments) throws InterruptedException {
       CountDownLatch computing = new CountDownLatch(1);
       CompletableFuture<Void> never = new CompletableFuture<>();
-      Thread.startVirtualThread(
-          () -> {
-            computing.countDown();
-            while (!never.isDone()) {
-              Thread.onSpinWait();
-            }
-          });
+      Thread.startVirtualThread(() -> {
+        computing.countDown();
+        while (!never.isDone()) {
+          Thread.onSpinWait();
+        }
+      });
       computing.await();
       System.out.println(new SocketTransport().destinations(List.of("localhost:7400")).size());
     }

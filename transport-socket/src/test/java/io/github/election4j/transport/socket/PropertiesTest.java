@@ -108,15 +108,14 @@ class PropertiesTest {
     byte[] bare = Arrays.copyOfRange(der, der.length - 32, der.length);
     Stream<String> encoded =
         Stream.of(pem, der, bare)
-            .flatMap(
-                bytes ->
-                    Stream.of(
-                        Base64.getEncoder().encodeToString(bytes),
-                        Base64.getMimeEncoder().encodeToString(bytes),
-                        Base64.getUrlEncoder().withoutPadding().encodeToString(bytes),
-                        HexFormat.of().formatHex(bytes),
-                        "/" + Base64.getEncoder().encodeToString(bytes),
-                        "base64:" + Base64.getEncoder().encodeToString(bytes)));
+            .flatMap(bytes ->
+                Stream.of(
+                    Base64.getEncoder().encodeToString(bytes),
+                    Base64.getMimeEncoder().encodeToString(bytes),
+                    Base64.getUrlEncoder().withoutPadding().encodeToString(bytes),
+                    HexFormat.of().formatHex(bytes),
+                    "/" + Base64.getEncoder().encodeToString(bytes),
+                    "base64:" + Base64.getEncoder().encodeToString(bytes)));
     return Stream.concat(
         Stream.of(issued.keyPem(), URLEncoder.encode(issued.keyPem(), StandardCharsets.UTF_8)),
         encoded);

@@ -64,17 +64,16 @@ final class RawConnection implements AutoCloseable {
   void drip(byte[] bytes) throws IOException, InterruptedException {
     Thread dripping =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  try {
-                    for (byte next : bytes) {
-                      send(new byte[] {next});
-                      LockSupport.parkNanos(DRIP_NANOS);
-                    }
-                  } catch (IOException disconnected) {
-                    // That is what is waited for.
-                  }
-                });
+            .start(() -> {
+              try {
+                for (byte next : bytes) {
+                  send(new byte[] {next});
+                  LockSupport.parkNanos(DRIP_NANOS);
+                }
+              } catch (IOException disconnected) {
+                // That is what is waited for.
+              }
+            });
     readToTheEnd();
     socket.close();
     dripping.join();

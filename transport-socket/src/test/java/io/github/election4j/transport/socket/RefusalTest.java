@@ -139,18 +139,17 @@ class RefusalTest {
 
   private static void failAccept(Node node, boolean closeSocket) {
     EventLoop loop = node.transport.port().loop();
-    loop.execute(
-        () -> {
-          Acceptor acceptor = NioInternals.handlers(loop, Acceptor.class).getFirst();
-          ChannelHandler.guard(
-              acceptor,
-              () -> {
-                if (closeSocket) {
-                  NioInternals.closeListeningSocket(loop);
-                }
-                throw new SocketException("Invalid argument");
-              });
-        });
+    loop.execute(() -> {
+      Acceptor acceptor = NioInternals.handlers(loop, Acceptor.class).getFirst();
+      ChannelHandler.guard(
+          acceptor,
+          () -> {
+            if (closeSocket) {
+              NioInternals.closeListeningSocket(loop);
+            }
+            throw new SocketException("Invalid argument");
+          });
+    });
   }
 
   @Test

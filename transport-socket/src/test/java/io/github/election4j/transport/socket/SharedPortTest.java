@@ -232,21 +232,20 @@ class SharedPortTest {
     Probers probers = port.peerContext().probers();
     CompletableFuture<Boolean> triedByOne = new CompletableFuture<>();
     port.loop()
-        .execute(
-            () -> {
-              Probers.Candidate trying =
-                  probers.proberOf(second.address(), Probers.Failure.REFUSED).orElseThrow();
-              here.stream()
-                  .flatMap(node -> node.transport.peers().at(second.address()))
-                  .filter(peer -> !peer.equals(trying))
-                  .findFirst()
-                  .orElseThrow()
-                  .onConnectFailed(new EOFException("it was cut off"), Set.of());
-              triedByOne.complete(
-                  probers
-                      .proberOf(second.address(), Probers.Failure.REFUSED)
-                      .equals(Optional.of(trying)));
-            });
+        .execute(() -> {
+          Probers.Candidate trying =
+              probers.proberOf(second.address(), Probers.Failure.REFUSED).orElseThrow();
+          here.stream()
+              .flatMap(node -> node.transport.peers().at(second.address()))
+              .filter(peer -> !peer.equals(trying))
+              .findFirst()
+              .orElseThrow()
+              .onConnectFailed(new EOFException("it was cut off"), Set.of());
+          triedByOne.complete(
+              probers
+                  .proberOf(second.address(), Probers.Failure.REFUSED)
+                  .equals(Optional.of(trying)));
+        });
     assertTrue(triedByOne.get(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
 
@@ -310,15 +309,14 @@ class SharedPortTest {
     CompletableFuture<Integer> attempts = new CompletableFuture<>();
 
     port.loop()
-        .execute(
-            () -> {
-              int seen = 0;
-              for (Node node : here) {
-                node.transport.peers().setPeers(List.of(second));
-                seen = ConnectionInternals.refuseConnects(port.loop());
-              }
-              attempts.complete(seen);
-            });
+        .execute(() -> {
+          int seen = 0;
+          for (Node node : here) {
+            node.transport.peers().setPeers(List.of(second));
+            seen = ConnectionInternals.refuseConnects(port.loop());
+          }
+          attempts.complete(seen);
+        });
 
     assertEquals(1, attempts.get(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     for (Node node : here) {
@@ -352,14 +350,13 @@ class SharedPortTest {
     Endpoint next = (Endpoint) Patient.transport().open(new TransportContext("y", first, 1));
     try (RawConnection peer = RawConnection.connect(busy)) {
       EventLoop loop = busy.transport.port().loop();
-      loop.execute(
-          () -> {
-            for (int work = 0; work < 5; work++) {
-              loop.execute(() -> LockSupport.parkNanos(5_000_000));
-            }
-            next.peersChanged(List.of(second));
-            next.serve(busy);
-          });
+      loop.execute(() -> {
+        for (int work = 0; work < 5; work++) {
+          loop.execute(() -> LockSupport.parkNanos(5_000_000));
+        }
+        next.peersChanged(List.of(second));
+        next.serve(busy);
+      });
       Frame answer = peer.send(new Hello("y", "b", 1).toFrame(Frames.SHARES)).read();
       assertEquals(Frame.Kind.HELLO, answer.kind());
       assertTrue(

@@ -98,12 +98,10 @@ class TlsStrangersTest {
     SSLContext context = SSLContext.getInstance("TLS");
     KeyManager[] keys =
         certificate
-            .map(
-                issued ->
-                    new KeyManager[] {
-                      new OwnKey(
-                          new KeyPairFile.KeyPair(issued.key(), List.of(issued.certificate())))
-                    })
+            .map(issued ->
+                new KeyManager[] {
+                  new OwnKey(new KeyPairFile.KeyPair(issued.key(), List.of(issued.certificate())))
+                })
             .orElse(new KeyManager[0]);
     context.init(keys, new TrustManager[] {new TrustsAll()}, null);
     for (Hello hello : List.of(new Hello(Node.GROUP, "b", 9), Hello.ofOperator(Node.GROUP))) {

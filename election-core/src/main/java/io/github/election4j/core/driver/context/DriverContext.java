@@ -49,10 +49,8 @@ public record DriverContext(
     // is cleared on cancellation so that the election can be garbage-collected.
     AtomicReference<Optional<Runnable>> due = new AtomicReference<>(Optional.empty());
     due.set(
-        Optional.of(
-            () ->
-                executor.execute(
-                    () -> requireNonNull(due.get()).ifPresent(pending -> task.run()))));
+        Optional.of(() ->
+            executor.execute(() -> requireNonNull(due.get()).ifPresent(pending -> task.run()))));
     scheduler.schedule(delayNanos, () -> requireNonNull(due.get()).ifPresent(Runnable::run));
     return () -> due.set(Optional.empty());
   }

@@ -82,16 +82,14 @@ public final class Duties {
         .configuration()
         .isQuorum(
             status.configuration().members().stream()
-                .filter(
-                    member ->
-                        member.id().equals(leader)
-                            || book.of(member)
-                                .freshReport(situation.nowNanos())
-                                .filter(
-                                    report ->
-                                        report.identity() == member.identity()
-                                            && report.state() == Report.State.IN_CLUSTER)
-                                .isPresent())
+                .filter(member ->
+                    member.id().equals(leader)
+                        || book.of(member)
+                            .freshReport(situation.nowNanos())
+                            .filter(report ->
+                                report.identity() == member.identity()
+                                    && report.state() == Report.State.IN_CLUSTER)
+                            .isPresent())
                 .map(ConfigurationMember::id)
                 .collect(Collectors.toSet()));
   }

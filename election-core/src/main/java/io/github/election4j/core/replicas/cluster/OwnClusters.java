@@ -88,9 +88,8 @@ public final class OwnClusters {
 
   private Optional<Member> reportedLeader(Predicate<Report> counts, long nowNanos) {
     return book.freshReports(nowNanos)
-        .filter(
-            report ->
-                report.leader().filter(each -> !each.id().equals(book.self().id())).isPresent())
+        .filter(report ->
+            report.leader().filter(each -> !each.id().equals(book.self().id())).isPresent())
         .filter(counts)
         .max(Comparator.comparingLong(Report::term))
         .flatMap(Report::leader);

@@ -157,9 +157,8 @@ final class ByPodUid implements ListRules {
   public boolean isOmittedByApplicant(long nowNanos) {
     return book.lookupFailure().isPresent()
         && book.others()
-            .filter(
-                each ->
-                    each.inquiryOfReporter(nowNanos).filter(Inquiry::wantsMembership).isPresent())
+            .filter(each ->
+                each.inquiryOfReporter(nowNanos).filter(Inquiry::wantsMembership).isPresent())
             .anyMatch(applicant -> podUidOf(applicant).isPresent() && !mayAdmit(applicant));
   }
 

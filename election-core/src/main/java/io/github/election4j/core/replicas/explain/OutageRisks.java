@@ -120,9 +120,8 @@ public final class OutageRisks {
     List<Silence> silent =
         Contact.silences(
             book.others()
-                .filter(
-                    each ->
-                        each.entry().isInLatestAnswer() && each.hasFailedFor(forNanos, nowNanos)),
+                .filter(each ->
+                    each.entry().isInLatestAnswer() && each.hasFailedFor(forNanos, nowNanos)),
             nowNanos);
     return silent.isEmpty()
         ? Optional.empty()
@@ -133,12 +132,11 @@ public final class OutageRisks {
   public Optional<Risk> secondCluster(Configuration ours, long nowNanos) {
     return book.others()
         .filter(rules::isOursAndInLatestAnswer)
-        .filter(
-            contact ->
-                contact
-                    .freshReport(nowNanos)
-                    .filter(report -> report.leader().isPresent() && report.hasOtherCluster(ours))
-                    .isPresent())
+        .filter(contact ->
+            contact
+                .freshReport(nowNanos)
+                .filter(report -> report.leader().isPresent() && report.hasOtherCluster(ours))
+                .isPresent())
         .findFirst()
         .map(contact -> new Risk.SecondCluster(contact.address()));
   }

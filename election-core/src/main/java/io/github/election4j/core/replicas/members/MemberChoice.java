@@ -222,10 +222,9 @@ public final class MemberChoice {
     List<VoterChoice.Candidate> candidates =
         staying.stream()
             .filter(each -> each.votes() || each.isResponsive())
-            .map(
-                each ->
-                    new VoterChoice.Candidate(
-                        each.id(), each.location(), each.eligible(), each.isSelf(), each.votes()))
+            .map(each ->
+                new VoterChoice.Candidate(
+                    each.id(), each.location(), each.eligible(), each.isSelf(), each.votes()))
             .toList();
     List<String> voters = VoterChoice.choose(candidates, count);
     boolean settled =

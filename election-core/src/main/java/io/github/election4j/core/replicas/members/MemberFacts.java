@@ -83,17 +83,16 @@ public record MemberFacts(
   public MemberFacts withIneligibleLeader() {
     List<Observed> changed =
         members.stream()
-            .map(
-                each ->
-                    each.isSelf()
-                        ? new Observed(
-                            each.member,
-                            each.state,
-                            false,
-                            each.foreign,
-                            each.hasReported,
-                            each.location)
-                        : each)
+            .map(each ->
+                each.isSelf()
+                    ? new Observed(
+                        each.member,
+                        each.state,
+                        false,
+                        each.foreign,
+                        each.hasReported,
+                        each.location)
+                    : each)
             .toList();
     return new MemberFacts(changed, applicants, listMayBePartial, leaving, nowNanos);
   }

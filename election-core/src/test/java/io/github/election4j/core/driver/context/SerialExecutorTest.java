@@ -45,11 +45,10 @@ class SerialExecutorTest {
       "If a step submits another step, SerialExecutor runs the new step after the current step has"
           + " finished")
   void fromWithin() {
-    executor.execute(
-        () -> {
-          executor.execute(() -> order.add("second"));
-          order.add("first");
-        });
+    executor.execute(() -> {
+      executor.execute(() -> order.add("second"));
+      order.add("first");
+    });
     assertEquals(List.of("first", "second"), order);
   }
 
@@ -73,13 +72,11 @@ class SerialExecutorTest {
     Thread slow =
         Thread.ofPlatform()
             .name("slow")
-            .start(
-                () ->
-                    executor.execute(
-                        () -> {
-                          begun.countDown();
-                          awaitQuietly(end);
-                        }));
+            .start(() ->
+                executor.execute(() -> {
+                  begun.countDown();
+                  awaitQuietly(end);
+                }));
     awaitQuietly(begun);
     executor.execute(() -> order.add("by " + Thread.currentThread().getName()));
     assertEquals(List.of(), order);
@@ -91,10 +88,9 @@ class SerialExecutorTest {
   @Test
   @DisplayName("SerialExecutor runs the next step even if the previous step has thrown an error")
   void survives() {
-    executor.execute(
-        () -> {
-          throw new StackOverflowError("on purpose");
-        });
+    executor.execute(() -> {
+      throw new StackOverflowError("on purpose");
+    });
     executor.execute(() -> order.add("last"));
     assertEquals(List.of("last"), order);
   }
@@ -111,22 +107,18 @@ class SerialExecutorTest {
     CountDownLatch begin = new CountDownLatch(1);
     List<Thread> threads =
         IntStream.range(0, 4)
-            .mapToObj(
-                any ->
-                    Thread.ofPlatform()
-                        .start(
-                            () -> {
-                              awaitQuietly(begin);
-                              for (int i = 0; i < each; i++) {
-                                executor.execute(
-                                    () -> {
-                                      together.accumulateAndGet(
-                                          inside.incrementAndGet(), Math::max);
-                                      done.incrementAndGet();
-                                      inside.decrementAndGet();
-                                    });
-                              }
-                            }))
+            .mapToObj(any ->
+                Thread.ofPlatform()
+                    .start(() -> {
+                      awaitQuietly(begin);
+                      for (int i = 0; i < each; i++) {
+                        executor.execute(() -> {
+                          together.accumulateAndGet(inside.incrementAndGet(), Math::max);
+                          done.incrementAndGet();
+                          inside.decrementAndGet();
+                        });
+                      }
+                    }))
             .toList();
     begin.countDown();
     for (Thread thread : threads) {

@@ -130,17 +130,16 @@ final class DatagramTransport implements NonBlockingTransport, Router.Receiver {
 
   private void onReply(Calls.Call<Reply> call, byte[] bytes, ReplyReceiver receiver) {
     earlierReply = Optional.of(bytes);
-    own.thread.execute(
-        () -> {
-          try {
-            if (closed) {
-              throw new IOException("the transport is closed");
-            }
-            receiver.replied(call.decodeReply(bytes));
-          } catch (IOException noReply) {
-            receiver.failed(noReply);
-          }
-        });
+    own.thread.execute(() -> {
+      try {
+        if (closed) {
+          throw new IOException("the transport is closed");
+        }
+        receiver.replied(call.decodeReply(bytes));
+      } catch (IOException noReply) {
+        receiver.failed(noReply);
+      }
+    });
   }
 
   @Override

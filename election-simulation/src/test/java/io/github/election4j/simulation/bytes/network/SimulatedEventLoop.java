@@ -102,11 +102,10 @@ final class SimulatedEventLoop implements EventLoop {
 
   @Override
   public void shutdown() {
-    thread.execute(
-        () -> {
-          network.tcp().closeAll(thread);
-          thread.end();
-        });
+    thread.execute(() -> {
+      network.tcp().closeAll(thread);
+      thread.end();
+    });
   }
 
   @Override

@@ -100,10 +100,9 @@ record StretchScore(int lost, int lostLate, long crashMillis, long freezeMillis)
     long total =
         IntStream.range(0, moments)
             .parallel()
-            .mapToLong(
-                i ->
-                    new TraceReplay(trace, plan, seed + i)
-                        .timeWithoutLeader(failure, trace.fromNanos() + i * part + offsets[i]))
+            .mapToLong(i ->
+                new TraceReplay(trace, plan, seed + i)
+                    .timeWithoutLeader(failure, trace.fromNanos() + i * part + offsets[i]))
             .sum();
     return total / moments / MILLISECOND;
   }

@@ -39,12 +39,11 @@ record Consumer(BlockingQueue<String> messages, ObjLongConsumer<String> work) {
 
   /** Each message is one run of a job, so a hand-over does not interrupt the work on it. */
   void consumeOn(Election election) {
-    election.whileLeader(
-        leadership -> {
-          while (leadership.isValid()) {
-            election.runJobIfLeader("consumer", this::consumeNext);
-          }
-        });
+    election.whileLeader(leadership -> {
+      while (leadership.isValid()) {
+        election.runJobIfLeader("consumer", this::consumeNext);
+      }
+    });
   }
 
   /** The wait for a message is short, because a hand-over waits for this run. */

@@ -93,12 +93,11 @@ class ChangingPeersTest {
     Await.until(
         "each leader has tried to add the others",
         () -> running.values().stream().allMatch(each -> each.status().members().size() == 3));
-    running.forEach(
-        (member, election) -> {
-          assertTrue(election.isLeader(), member::id);
-          assertEquals(
-              List.of(member), election.status().members().stream().filter(Member::voter).toList());
-        });
+    running.forEach((member, election) -> {
+      assertTrue(election.isLeader(), member::id);
+      assertEquals(
+          List.of(member), election.status().members().stream().filter(Member::voter).toList());
+    });
 
     List.of(b, c).forEach(member -> running.remove(member).close());
     List.of(b, c).forEach(member -> start(member, List.of(), folder.resolve("new-" + member.id())));

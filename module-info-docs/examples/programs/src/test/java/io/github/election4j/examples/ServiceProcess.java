@@ -106,11 +106,10 @@ final class ServiceProcess implements AutoCloseable {
       new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
           .lines()
           .map(Command::valueOf)
-          .forEach(
-              command -> {
-                gate.countDown();
-                gate = new CountDownLatch(command == Command.HOLD ? 1 : 0);
-              });
+          .forEach(command -> {
+            gate.countDown();
+            gate = new CountDownLatch(command == Command.HOLD ? 1 : 0);
+          });
       // The input ends if the test's JVM is killed.
       Runtime.getRuntime().halt(1);
     }

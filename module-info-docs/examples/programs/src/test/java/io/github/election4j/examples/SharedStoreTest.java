@@ -37,17 +37,16 @@ class SharedStoreTest {
 
     User(SharedStore shared, long term) {
       result =
-          new FutureTask<>(
-              () -> {
-                shared.use(
-                    term,
-                    store -> {
-                      began.complete(store);
-                      mayEnd.join();
-                      store.cleanUp();
-                    });
-                return true;
-              });
+          new FutureTask<>(() -> {
+            shared.use(
+                term,
+                store -> {
+                  began.complete(store);
+                  mayEnd.join();
+                  store.cleanUp();
+                });
+            return true;
+          });
       thread = Thread.ofPlatform().daemon().start(result);
     }
 
@@ -63,11 +62,10 @@ class SharedStoreTest {
   }
 
   private SharedStore loadingAfter(CompletableFuture<?> mayLoad) {
-    return new SharedStore(
-        term -> {
-          mayLoad.join();
-          return new RecordingStore(term, lines::add);
-        });
+    return new SharedStore(term -> {
+      mayLoad.join();
+      return new RecordingStore(term, lines::add);
+    });
   }
 
   @Test
@@ -112,13 +110,12 @@ class SharedStoreTest {
   void failedLoad() throws Exception {
     AtomicBoolean isDown = new AtomicBoolean(true);
     SharedStore flaky =
-        new SharedStore(
-            term -> {
-              if (isDown.getAndSet(false)) {
-                throw new IOException("on purpose");
-              }
-              return new RecordingStore(term, lines::add);
-            });
+        new SharedStore(term -> {
+          if (isDown.getAndSet(false)) {
+            throw new IOException("on purpose");
+          }
+          return new RecordingStore(term, lines::add);
+        });
 
     assertThrows(IOException.class, () -> flaky.use(1, Store::cleanUp));
     flaky.use(1, Store::cleanUp);

@@ -54,19 +54,13 @@ class StandbyServiceTest {
             .member("a")
             .member("b")
             .member("c")
-            .each(
-                (id, member) ->
-                    member
-                        .serviceAddress(addressOf(id))
-                        .eligible(false)
-                        .lease(Duration.ofSeconds(6)))
+            .each((id, member) ->
+                member.serviceAddress(addressOf(id)).eligible(false).lease(Duration.ofSeconds(6)))
             .start();
-    servers.forEach(
-        (id, server) -> {
-          server.createContext(
-              "/", new StandbyService(cluster.member(id), addressOf(id), this::load));
-          server.start();
-        });
+    servers.forEach((id, server) -> {
+      server.createContext("/", new StandbyService(cluster.member(id), addressOf(id), this::load));
+      server.start();
+    });
   }
 
   @AfterEach

@@ -164,11 +164,9 @@ class TransportClusterTest {
           found.set(among.stream().filter(Election::isLeader).findAny());
           return found.get().isPresent()
               && among.stream()
-                  .allMatch(
-                      member ->
-                          member.health().ready()
-                              && member.status().members().stream().filter(Member::voter).count()
-                                  > 1);
+                  .allMatch(member ->
+                      member.health().ready()
+                          && member.status().members().stream().filter(Member::voter).count() > 1);
         },
         () -> among.stream().map(Election::health).toList());
     return found.get().orElseThrow();
@@ -185,10 +183,9 @@ class TransportClusterTest {
         "each member knows of all successes",
         () ->
             among.stream()
-                .allMatch(
-                    member ->
-                        member.jobs().stream().filter(job -> job.lastSuccess().isPresent()).count()
-                            == jobs));
+                .allMatch(member ->
+                    member.jobs().stream().filter(job -> job.lastSuccess().isPresent()).count()
+                        == jobs));
   }
 
   /** Returns when the present leader has planned its jobs, and has run another one after them. */
@@ -196,10 +193,9 @@ class TransportClusterTest {
     Semaphore runs = new Semaphore(0);
     List<Registration> probes =
         among.stream()
-            .map(
-                each ->
-                    each.schedule(
-                        "probe", Schedule.every(Duration.ofMillis(100)), run -> runs.release()))
+            .map(each ->
+                each.schedule(
+                    "probe", Schedule.every(Duration.ofMillis(100)), run -> runs.release()))
             .toList();
     Await.until("two ticks have run", () -> runs.availablePermits() >= 2);
     probes.forEach(Registration::close);

@@ -34,14 +34,13 @@ final class SystemResolver implements Resolver {
   public CompletableFuture<List<InetSocketAddress>> lookUpAsync(Address address) {
     CompletableFuture<List<InetSocketAddress>> result = new CompletableFuture<>();
     Thread thread =
-        threads.newThread(
-            () -> {
-              try {
-                result.complete(query(address));
-              } catch (UnknownHostException | RuntimeException | Error failed) {
-                result.completeExceptionally(failed);
-              }
-            });
+        threads.newThread(() -> {
+          try {
+            result.complete(query(address));
+          } catch (UnknownHostException | RuntimeException | Error failed) {
+            result.completeExceptionally(failed);
+          }
+        });
     thread.setName(THREAD_PREFIX + address.host());
     thread.start();
     return result;

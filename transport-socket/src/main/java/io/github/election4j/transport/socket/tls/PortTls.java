@@ -161,11 +161,10 @@ public final class PortTls {
 
   /** Warns if this side's certificate expires soon. Does not block. */
   public void checkExpiry(Rejections rejections) {
-    handshakes.execute(
-        () ->
-            keys()
-                .expiryWarning(Instant.now())
-                .ifPresent(due -> rejections.warnOnce(due, "TLS: " + due)));
+    handshakes.execute(() ->
+        keys()
+            .expiryWarning(Instant.now())
+            .ifPresent(due -> rejections.warnOnce(due, "TLS: " + due)));
   }
 
   public void shutdown() {

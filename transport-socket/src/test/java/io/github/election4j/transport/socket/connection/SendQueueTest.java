@@ -34,12 +34,11 @@ class SendQueueTest {
   }
 
   private void writeUpTo(int totalBytes) throws IOException {
-    queue.writeTo(
-        source -> {
-          while (source.hasRemaining() && written.size() < totalBytes) {
-            written.write(source.get());
-          }
-        });
+    queue.writeTo(source -> {
+      while (source.hasRemaining() && written.size() < totalBytes) {
+        written.write(source.get());
+      }
+    });
   }
 
   private void assertDrainsAs(Frame... frames) throws IOException {

@@ -173,12 +173,11 @@ class NioEventLoopTest {
     CountDownLatch done = new CountDownLatch(CROWD);
     loop.executeLowPriority(() -> loop.execute(() -> before.set(all.get())));
     for (int i = 0; i < CROWD; i++) {
-      loop.executeLowPriority(
-          () -> {
-            work();
-            all.incrementAndGet();
-            done.countDown();
-          });
+      loop.executeLowPriority(() -> {
+        work();
+        all.incrementAndGet();
+        done.countDown();
+      });
     }
     loop.start(reason -> {});
 

@@ -101,13 +101,12 @@ public final class SimulatedChannel implements Channel {
   }
 
   private void onConnectEnded() {
-    loop.execute(
-        () -> {
-          connectEnded = true;
-          if (open) {
-            notifyHandler(false, false);
-          }
-        });
+    loop.execute(() -> {
+      connectEnded = true;
+      if (open) {
+        notifyHandler(false, false);
+      }
+    });
   }
 
   @Override

@@ -284,11 +284,10 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
 
     @Override
     public void shutdown() {
-      execute(
-          () -> {
-            tcp.closeAll(executor);
-            terminated = true;
-          });
+      execute(() -> {
+        tcp.closeAll(executor);
+        terminated = true;
+      });
     }
 
     @Override

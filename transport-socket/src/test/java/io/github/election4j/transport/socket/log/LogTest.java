@@ -124,13 +124,12 @@ class LogTest {
     Log log =
         new Log(
             new BlockedLogger(),
-            Log.oneThread(
-                writing -> {
-                  if (missing.getAndDecrement() > 0) {
-                    throw new OutOfMemoryError("unable to create native thread, for the test");
-                  }
-                  return platform.newThread(writing);
-                }));
+            Log.oneThread(writing -> {
+              if (missing.getAndDecrement() > 0) {
+                throw new OutOfMemoryError("unable to create native thread, for the test");
+              }
+              return platform.newThread(writing);
+            }));
     for (int line = 0; line < 4; line++) {
       log.add(Logger.Level.WARNING, "line %d", line);
     }

@@ -38,13 +38,12 @@ class LeaderSearchTest {
       replica.setSoTimeout(60_000);
       AtomicInteger failures = new AtomicInteger(1);
       ReplicaList list =
-          ReplicaList.of(
-              () -> {
-                if (failures.getAndSet(0) > 0) {
-                  throw new UncheckedIOException(new UnknownHostException("not published"));
-                }
-                return List.of("127.0.0.1:" + replica.getLocalPort());
-              });
+          ReplicaList.of(() -> {
+            if (failures.getAndSet(0) > 0) {
+              throw new UncheckedIOException(new UnknownHostException("not published"));
+            }
+            return List.of("127.0.0.1:" + replica.getLocalPort());
+          });
       Deadline deadline = Deadline.after(Clock.SYSTEM, Duration.ofMinutes(1));
       FutureTask<Leader> search =
           new FutureTask<>(new LeaderSearch("g", list, Optional.empty(), deadline)::await);
