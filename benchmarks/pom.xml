@@ -36,7 +36,7 @@
     <jraft.version>1.3.15.bugfix</jraft.version>
     <ratis.version>3.3.0</ratis.version>
     <curator.version>5.9.0</curator.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
   </properties>
 
   <build>
@@ -57,7 +57,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <skip>true</skip>
           </configuration>

@@ -16,7 +16,7 @@
 
   <properties>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
-    <spring-boot-4.version>4.2.0</spring-boot-4.version>
+    <spring-boot-4.version>4.2.1</spring-boot-4.version>
     <!-- The version that Spring Boot 3.5 brings. -->
     <spring-6.version>6.2.19</spring-6.version>
   </properties>
@@ -107,13 +107,13 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
-      <version>2.20</version>
+      <version>2.23</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-      <version>1.0.0</version>
+      <version>1.0.1</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -128,13 +128,13 @@
         <dependency>
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-jdk-platform-logging</artifactId>
-          <version>2.0.17</version>
+          <version>2.0.20</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-simple</artifactId>
-          <version>2.0.17</version>
+          <version>2.0.20</version>
           <scope>test</scope>
         </dependency>
         <!-- What Kubernetes' manifests may say, made by its makers from the schema that they publish. -->
@@ -158,7 +158,7 @@
         <dependency>
           <groupId>org.yaml</groupId>
           <artifactId>snakeyaml</artifactId>
-          <version>2.4</version>
+          <version>2.7</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

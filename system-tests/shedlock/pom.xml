@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.2.0</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
 
@@ -18,7 +18,7 @@
 
   <properties>
     <java.version>25</java.version>
-    <shedlock.version>7.10.0</shedlock.version>
+    <shedlock.version>7.12.0</shedlock.version>
   </properties>
 
   <dependencies>

@@ -42,51 +42,51 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
-      <version>1.18.0</version>
+      <version>1.18.1</version>
       <scope>test</scope>
     </dependency>
 
     <dependency>
       <groupId>io.micronaut</groupId>
       <artifactId>micronaut-context</artifactId>
-      <version>4.10.15</version>
+      <version>4.10.37</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.micronaut</groupId>
       <artifactId>micronaut-management</artifactId>
-      <version>4.10.15</version>
+      <version>4.10.37</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.micronaut</groupId>
       <artifactId>micronaut-http-server-netty</artifactId>
-      <version>4.10.15</version>
+      <version>4.10.37</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.micronaut</groupId>
       <artifactId>micronaut-jackson-databind</artifactId>
-      <version>4.10.15</version>
+      <version>4.10.37</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.micronaut.data</groupId>
       <artifactId>micronaut-data-tx-jdbc</artifactId>
-      <version>4.14.3</version>
+      <version>4.14.4</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
-      <version>2.3.232</version>
+      <version>2.6.260</version>
       <scope>test</scope>
     </dependency>
     <!-- Micronaut reports a failed start through SLF4J only. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>2.0.17</version>
+      <version>2.0.20</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -102,7 +102,7 @@
             <path>
               <groupId>io.micronaut</groupId>
               <artifactId>micronaut-inject-java</artifactId>
-              <version>4.10.15</version>
+              <version>4.10.37</version>
             </path>
           </annotationProcessorPaths>
           <compilerArgs combine.children="append">

@@ -13,7 +13,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <quarkus.analytics.disabled>true</quarkus.analytics.disabled>
-    <quarkus.version>3.33.2</quarkus.version>
+    <quarkus.version>3.40.2.1</quarkus.version>
   </properties>
 
   <dependencyManagement>
@@ -116,7 +116,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <executions>
           <!-- The test starts the packaged application. -->
           <execution>
