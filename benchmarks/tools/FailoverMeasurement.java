@@ -207,7 +207,7 @@ final class FailoverMeasurement implements AutoCloseable {
     for (String id : neverPaused) {
       awaitCalmLeader();
       signal("STOP", processes.get(id).pid());
-      boolean unused = cluster.takeUntil(() -> false, STRETCHING_PAUSE);
+      var _ = cluster.takeUntil(() -> false, STRETCHING_PAUSE);
       signal("CONT", processes.get(id).pid());
     }
     neverPaused.clear();

@@ -104,7 +104,7 @@ final class Beats {
 
     void carryOut(Effect effect) {
       switch (effect) {
-        case Effect.Persist ignored -> due.add(new Due(machine, WRITTEN));
+        case Effect.Persist _ -> due.add(new Due(machine, WRITTEN));
         case Effect.Call call -> {
           asked.put(++requests, new Asked(machine, call.peer(), call.request()));
           due.add(

@@ -48,7 +48,7 @@ record FunctionLookup(Function<String, String> source) implements PropertyLookup
         elements(key, index -> key + "." + index).ifPresent(found::add);
       }
       if (!found.isEmpty()) {
-        return found;
+        return List.copyOf(found);
       }
     }
     return List.of();

@@ -131,8 +131,7 @@ public final class ServedHandler {
             new RequestRefusedException("the member failed to process the envelope: " + failed));
       }
     }
-    CompletableFuture<?> unused =
-        reply.whenComplete((result, failure) -> envelopes.decrementAndGet());
+    var _ = reply.whenComplete((result, failure) -> envelopes.decrementAndGet());
     return reply;
   }
 

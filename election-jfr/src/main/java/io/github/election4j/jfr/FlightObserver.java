@@ -112,7 +112,7 @@ final class FlightObserver implements ElectionObserver {
     switch (event) {
       case ElectionEvent.RoleChanged changed -> write(changed);
       case ElectionEvent.LeaderElected elected -> write(elected);
-      case ElectionEvent.LeadershipGained ignored -> beginToLead(at);
+      case ElectionEvent.LeadershipGained _ -> beginToLead(at);
       case ElectionEvent.LeadershipLost lost -> write(at, lost);
       case ElectionEvent.MembersChanged changed -> write(changed);
       case ElectionEvent.Warning warning -> warn(warning.term(), warning.message());
@@ -123,9 +123,9 @@ final class FlightObserver implements ElectionObserver {
                   .formatted(overrun.overrun().toMillis()));
       case ElectionEvent.Stopped stopped -> write(stopped);
       // Other events already contain the same information.
-      case ElectionEvent.Started ignored -> {}
-      case ElectionEvent.MembersConfirmed ignored -> {}
-      case ElectionEvent.EventsLeftOut ignored -> {}
+      case ElectionEvent.Started _ -> {}
+      case ElectionEvent.MembersConfirmed _ -> {}
+      case ElectionEvent.EventsLeftOut _ -> {}
     }
   }
 

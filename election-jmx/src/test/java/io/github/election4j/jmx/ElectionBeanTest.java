@@ -131,7 +131,7 @@ class ElectionBeanTest {
   void orders() throws Exception {
     Leader first = cluster.awaitLeader(BOUND);
     for (ObjectName name : names()) {
-      server.addNotificationListener(name, (event, ignored) -> note(event, first), null, null);
+      server.addNotificationListener(name, (event, _) -> note(event, first), null, null);
     }
     String former = first.id();
     String next = bean(former).resign();

@@ -8,6 +8,7 @@ import io.github.election4j.internal.settings.Setting;
 import io.github.election4j.internal.settings.Settings;
 import io.github.election4j.internal.settings.Spellings;
 import io.github.election4j.wire.WireLimits;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -182,7 +183,7 @@ final class EnvironmentProperties {
         end = index + 1 + MAX_GAP;
       }
     }
-    return elements;
+    return Collections.unmodifiableMap(elements);
   }
 
   private static Optional<Object> valueIn(

@@ -100,7 +100,7 @@ record ScheduleAttributes(
             .map(schedule::atLeastOnceWithin)
             .orElse(schedule);
     // next() checks the ranges of the times, so that a refresh fails before it closes the old job.
-    Optional<Instant> unused = complete.next(Instant.EPOCH);
+    var _ = complete.next(Instant.EPOCH);
     return Optional.of(complete);
   }
 

@@ -118,7 +118,7 @@ public final class Providers {
   public Optional<String> addressFault(TransportProvider transport, String address) {
     return addressFaults.computeIfAbsent(
         List.of(transport, address),
-        ignored -> {
+        _ -> {
           try {
             return transport.addressFault(address);
           } catch (RuntimeException failure) {
@@ -131,7 +131,7 @@ public final class Providers {
   /** Asks the transport once for all groups at an address, because it may look up a name. */
   public Optional<Fault> listeningFault(TransportProvider transport, String address) {
     return listeningFaults.computeIfAbsent(
-        List.of(transport, address), ignored -> transport.listeningFault(address));
+        List.of(transport, address), _ -> transport.listeningFault(address));
   }
 
   /**
@@ -142,7 +142,7 @@ public final class Providers {
       TransportProvider transport, List<String> addresses) {
     return destinations.computeIfAbsent(
         List.of(transport, addresses),
-        ignored -> {
+        _ -> {
           try {
             return transport.destinations(addresses);
           } catch (RuntimeException unknown) {
@@ -177,7 +177,7 @@ public final class Providers {
 
   @SuppressWarnings("unchecked") // The map holds a Found<S> for each Class<S>.
   private <S> Found<S> find(Class<S> service, Function<S, String> nameOf) {
-    return (Found<S>) found.computeIfAbsent(service, ignored -> load(service, nameOf));
+    return (Found<S>) found.computeIfAbsent(service, _ -> load(service, nameOf));
   }
 
   private static <S> Found<S> load(Class<S> service, Function<S, String> nameOf) {

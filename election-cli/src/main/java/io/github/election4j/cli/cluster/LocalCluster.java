@@ -137,7 +137,7 @@ public final class LocalCluster implements AutoCloseable {
     for (Member member : members) {
       options.addAll(List.of("--member", member.id() + "=" + member.address()));
     }
-    return options;
+    return List.copyOf(options);
   }
 
   public Process start(String id) throws IOException {

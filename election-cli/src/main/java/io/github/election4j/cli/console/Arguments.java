@@ -34,7 +34,7 @@ public final class Arguments {
   private final Set<String> faults = new LinkedHashSet<>();
   private final Set<String> refused = new HashSet<>();
   private final Set<String> warned = new HashSet<>();
-  private Consumer<String> warnings = ignored -> {};
+  private Consumer<String> warnings = _ -> {};
   private boolean collecting;
 
   Arguments(List<String> words, List<String> program) {

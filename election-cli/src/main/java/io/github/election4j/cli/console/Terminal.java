@@ -69,6 +69,7 @@ public final class Terminal {
   }
 
   /** Returns whether standard output is a terminal on which a page can be redrawn in place. */
+  @SuppressWarnings("SystemConsoleNull") // System.console may still return null.
   public boolean canRedraw() {
     String kind = System.getenv().getOrDefault("TERM", "");
     if (!ofProcess || kind.isEmpty() || kind.equals("dumb")) {

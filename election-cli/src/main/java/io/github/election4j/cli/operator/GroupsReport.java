@@ -175,7 +175,7 @@ final class GroupsReport {
       List<String> ofMany = kind.apply(group.ofMany());
       for (int i = 0; i < ofMany.size(); i++) {
         String sentence = ofMany.get(i);
-        groupsBySentence.computeIfAbsent(sentence, unused -> new ArrayList<>()).add(name);
+        groupsBySentence.computeIfAbsent(sentence, _ -> new ArrayList<>()).add(name);
         shown.merge(sentence, kind.apply(group.own()).get(i), (one, other) -> sentence);
       }
     });

@@ -98,8 +98,8 @@ public final class PeerHandler {
 
   private static String describe(Speaker speaker) {
     return switch (speaker) {
-      case Speaker.Untold ignored -> "an unauthenticated client";
-      case Speaker.Anonymous ignored -> "a client without a member id";
+      case Speaker.Untold _ -> "an unauthenticated client";
+      case Speaker.Anonymous _ -> "a client without a member id";
       case Speaker.Greeted greeted -> "member '%s'".formatted(greeted.memberId());
       case Speaker.Proved proved ->
           proved.memberIds().isEmpty()

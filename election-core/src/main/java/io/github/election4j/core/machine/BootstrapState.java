@@ -180,6 +180,6 @@ record BootstrapState(
     List<NodeView.OtherFounders> result = new ArrayList<>(disagreements.size());
     disagreements.forEach((peer, disagreement) ->
         result.add(new NodeView.OtherFounders(peer, disagreement.differences())));
-    return result;
+    return List.copyOf(result);
   }
 }

@@ -71,7 +71,7 @@ public final class Configurations {
       case PeerRequest.PreVoteRequest preVote -> Optional.of(preVote.configuration());
       case PeerRequest.VoteRequest vote -> Optional.of(vote.configuration());
       case PeerRequest.Heartbeat heartbeat -> heartbeat.configuration();
-      case PeerRequest.TimeoutNow ignored -> Optional.empty();
+      case PeerRequest.TimeoutNow _ -> Optional.empty();
     };
   }
 

@@ -18,6 +18,7 @@ import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply.HeartbeatReply;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.RequestHeader;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -176,7 +177,7 @@ final class LeaderDuties {
     change
         .previous()
         .ifPresent(before -> before.members().forEach(member -> leaving.add(member.id())));
-    return leaving;
+    return Collections.unmodifiableSet(leaving);
   }
 
   private void sendRegular(RequestHeader header, String peer, Leader leading) {

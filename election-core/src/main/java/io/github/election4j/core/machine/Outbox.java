@@ -87,17 +87,17 @@ final class Outbox {
           Parts.BALLOT_AND_CONFIGURATION;
       // These effects reveal the term, so they wait until the term is durable. Otherwise this node
       // could restart in a lower term than others have already seen.
-      case Effect.Call ignored -> Parts.BALLOT;
-      case Effect.CallNonMember ignored -> Parts.BALLOT;
-      case Effect.Announce ignored -> Parts.BALLOT;
-      case Effect.Publish ignored -> Parts.BALLOT;
-      case Effect.HandOverEnded ignored -> Parts.NONE;
-      case Effect.MembersProgress ignored -> Parts.NONE;
-      case Effect.Persist ignored -> Parts.NONE;
-      case Effect.ArmTimer ignored -> Parts.NONE;
-      case Effect.EndTasks ignored -> Parts.NONE;
-      case Effect.StopRepeating ignored -> Parts.NONE;
-      case Effect.ReplyRefused ignored -> Parts.NONE;
+      case Effect.Call _ -> Parts.BALLOT;
+      case Effect.CallNonMember _ -> Parts.BALLOT;
+      case Effect.Announce _ -> Parts.BALLOT;
+      case Effect.Publish _ -> Parts.BALLOT;
+      case Effect.HandOverEnded _ -> Parts.NONE;
+      case Effect.MembersProgress _ -> Parts.NONE;
+      case Effect.Persist _ -> Parts.NONE;
+      case Effect.ArmTimer _ -> Parts.NONE;
+      case Effect.EndTasks _ -> Parts.NONE;
+      case Effect.StopRepeating _ -> Parts.NONE;
+      case Effect.ReplyRefused _ -> Parts.NONE;
     };
   }
 
@@ -142,11 +142,11 @@ final class Outbox {
         new Effect.Respond(
             respond.number(),
             switch (reply) {
-              case PeerReply.PreVoteReply ignored -> new PeerReply.PreVoteReply(header);
-              case PeerReply.VoteReply ignored -> new PeerReply.VoteReply(header, 0);
-              case PeerReply.HeartbeatReply ignored ->
+              case PeerReply.PreVoteReply _ -> new PeerReply.PreVoteReply(header);
+              case PeerReply.VoteReply _ -> new PeerReply.VoteReply(header, 0);
+              case PeerReply.HeartbeatReply _ ->
                   new PeerReply.HeartbeatReply(header, durable.durable().configuration().id());
-              case PeerReply.TimeoutNowReply ignored -> new PeerReply.TimeoutNowReply(header);
+              case PeerReply.TimeoutNowReply _ -> new PeerReply.TimeoutNowReply(header);
             }));
   }
 

@@ -111,12 +111,12 @@ final class Voter {
 
   private boolean isDisruptive(PeerRequest request, long nowNanos) {
     return switch (request) {
-      case PreVoteRequest ignored ->
+      case PreVoteRequest _ ->
           checkDisruption(request, Optional.empty(), nowNanos) != Verdict.GRANTED;
       case VoteRequest vote ->
           checkDisruption(request, vote.release(), nowNanos) != Verdict.GRANTED;
-      case Heartbeat ignored -> false;
-      case TimeoutNow ignored -> false;
+      case Heartbeat _ -> false;
+      case TimeoutNow _ -> false;
     };
   }
 
@@ -137,10 +137,10 @@ final class Voter {
   private static PeerReply refusal(
       PeerRequest request, ReplyHeader header, ConfigurationId configuration) {
     return switch (request) {
-      case PreVoteRequest ignored -> new PreVoteReply(header);
-      case VoteRequest ignored -> new VoteReply(header, 0);
-      case Heartbeat ignored -> new HeartbeatReply(header, configuration);
-      case TimeoutNow ignored -> new TimeoutNowReply(header);
+      case PreVoteRequest _ -> new PreVoteReply(header);
+      case VoteRequest _ -> new VoteReply(header, 0);
+      case Heartbeat _ -> new HeartbeatReply(header, configuration);
+      case TimeoutNow _ -> new TimeoutNowReply(header);
     };
   }
 

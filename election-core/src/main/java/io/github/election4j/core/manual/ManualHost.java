@@ -117,7 +117,7 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
   public Registration executeAfter(long delayNanos, Runnable task) {
     CompletableFuture<Boolean> due =
         new CompletableFuture<Boolean>().completeOnTimeout(true, delayNanos, TimeUnit.NANOSECONDS);
-    CompletableFuture<?> unused = due.thenRun(() -> execute(task));
+    var _ = due.thenRun(() -> execute(task));
     return () -> due.cancel(false);
   }
 

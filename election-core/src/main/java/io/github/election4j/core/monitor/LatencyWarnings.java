@@ -138,8 +138,7 @@ final class LatencyWarnings {
     }
     long now = clock.getAsLong();
     long first =
-        firstLateNanos.merge(
-            source, now, (old, ignored) -> now - old > FORGET_AFTER_NANOS ? now : old);
+        firstLateNanos.merge(source, now, (old, _) -> now - old > FORGET_AFTER_NANOS ? now : old);
     return now - first > START_NANOS;
   }
 

@@ -99,7 +99,7 @@ final class LeaderChanges {
       case ElectionEvent.LeadershipLost lost -> onOwnEnd(lost.reason(), cause);
       case ElectionEvent.RoleChanged changed when changed.from() == Role.LEADER ->
           onOwnEnd(changed.reason(), cause);
-      case ElectionEvent.RoleChanged ignored -> handedOver |= cause == Cause.HAND_OVER;
+      case ElectionEvent.RoleChanged _ -> handedOver |= cause == Cause.HAND_OVER;
       case ElectionEvent.LeaderElected elected -> {
         if (unknownSince.isEmpty()) {
           unknownSince = OptionalLong.of(nowNanos);

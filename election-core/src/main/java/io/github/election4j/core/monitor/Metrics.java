@@ -100,9 +100,9 @@ final class Metrics {
       case ElectionEvent.RoleChanged changed -> onRoleChanged(changed, cause);
       case ElectionEvent.LeaderElected elected ->
           withoutLeader = withoutLeader.with(elected.leader().isEmpty(), clock.nanoTime());
-      case ElectionEvent.LeadershipGained ignored -> increment(gains, nextGain);
-      case ElectionEvent.LeadershipLost ignored -> increment(losses, lossBy(cause));
-      case ElectionEvent.Stopped ignored -> {
+      case ElectionEvent.LeadershipGained _ -> increment(gains, nextGain);
+      case ElectionEvent.LeadershipLost _ -> increment(losses, lossBy(cause));
+      case ElectionEvent.Stopped _ -> {
         withoutLeader = withoutLeader.with(false, clock.nanoTime());
         if (candidate) {
           // A member that ends without its machine announces no change of role.

@@ -39,9 +39,9 @@ final class AdminHandler {
 
   void receive(ControlRequest request, Origin origin, Answer answer) {
     switch (request) {
-      case ControlRequest.StatusRequest ignored ->
+      case ControlRequest.StatusRequest _ ->
           answer.reply(queries.status(origin.loopback() || isOperator(origin)));
-      case ControlRequest.PeersRequest ignored -> answer.reply(peers(origin));
+      case ControlRequest.PeersRequest _ -> answer.reply(peers(origin));
       // A command blocks, so the transport gives it a thread.
       default -> answer.workOut(() -> authorizeAndExecute(request, origin));
     }
@@ -108,14 +108,14 @@ final class AdminHandler {
     Duration timeout = parts.driver().closeTimeout().plus(parts.driver().longestFailover());
     try {
       return switch (command) {
-        case ControlRequest.StatusRequest ignored ->
+        case ControlRequest.StatusRequest _ ->
             reply(Outcome.INVALID, "a status request is not an admin command");
-        case ControlRequest.PeersRequest ignored ->
+        case ControlRequest.PeersRequest _ ->
             reply(Outcome.INVALID, "a peers request is not an admin command");
-        case ControlRequest.ResignRequest ignored -> leads(election.resign(timeout), false);
+        case ControlRequest.ResignRequest _ -> leads(election.resign(timeout), false);
         case ControlRequest.TransferRequest transfer ->
             leads(election.transferTo(transfer.successor(), timeout), true);
-        case ControlRequest.ResetRequest ignored -> {
+        case ControlRequest.ResetRequest _ -> {
           election.reset();
           yield reply(Outcome.DONE, "member '%s' waits for an election".formatted(parts.self()));
         }

@@ -212,8 +212,8 @@ final class OldRuns {
     private void onReply(Reply received, long nowNanos) {
       switch (received) {
         case Reply.Answered answered -> onAnswer(answered.jobs(), nowNanos);
-        case Reply.Refused ignored -> onAnswer(RunningJobs.NONE, nowNanos);
-        case Reply.Silent ignored -> silenceNanos = nowNanos - answeredNanos;
+        case Reply.Refused _ -> onAnswer(RunningJobs.NONE, nowNanos);
+        case Reply.Silent _ -> silenceNanos = nowNanos - answeredNanos;
       }
     }
 

@@ -325,11 +325,11 @@ class IllegalEdgesTest {
 
     private PeerReply reply(PeerRequest request, ReplyHeader header) {
       return switch (request) {
-        case PeerRequest.PreVoteRequest ignored -> new PeerReply.PreVoteReply(header);
-        case PeerRequest.VoteRequest ignored -> new PeerReply.VoteReply(header, 5);
-        case PeerRequest.Heartbeat ignored ->
+        case PeerRequest.PreVoteRequest _ -> new PeerReply.PreVoteReply(header);
+        case PeerRequest.VoteRequest _ -> new PeerReply.VoteReply(header, 5);
+        case PeerRequest.Heartbeat _ ->
             new PeerReply.HeartbeatReply(header, machine.configurationId());
-        case PeerRequest.TimeoutNow ignored -> new PeerReply.TimeoutNowReply(header);
+        case PeerRequest.TimeoutNow _ -> new PeerReply.TimeoutNowReply(header);
       };
     }
 

@@ -390,11 +390,11 @@ final class MachineDriver {
     reply(
         request,
         switch (request) {
-          case PeerRequest.PreVoteRequest ignored -> new PeerReply.PreVoteReply(header);
-          case PeerRequest.VoteRequest ignored -> new PeerReply.VoteReply(header, 0);
+          case PeerRequest.PreVoteRequest _ -> new PeerReply.PreVoteReply(header);
+          case PeerRequest.VoteRequest _ -> new PeerReply.VoteReply(header, 0);
           case PeerRequest.Heartbeat heartbeat ->
               new PeerReply.HeartbeatReply(header, heartbeat.configurationId());
-          case PeerRequest.TimeoutNow ignored -> new PeerReply.TimeoutNowReply(header);
+          case PeerRequest.TimeoutNow _ -> new PeerReply.TimeoutNowReply(header);
         });
   }
 

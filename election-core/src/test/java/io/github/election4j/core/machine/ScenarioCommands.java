@@ -379,7 +379,7 @@ final class ScenarioCommands {
         case Effect.Persist persist ->
             detail(nowNanos, node.id(), ScenarioWords.written(node.disk(), persist.record()));
         case Effect.Announce announce -> event(nowNanos, node.id(), announce.event());
-        case Effect.EndTasks ignored -> say(nowNanos, node.id(), "ends its tasks");
+        case Effect.EndTasks _ -> say(nowNanos, node.id(), "ends its tasks");
         case Effect.HandOverEnded ended ->
             say(
                 nowNanos,
@@ -390,13 +390,13 @@ final class ScenarioCommands {
                 nowNanos,
                 node.id(),
                 "members %s: %s".formatted(word(progress.outcome()), progress.detail()));
-        case Effect.Call ignored -> {}
-        case Effect.Respond ignored -> {}
-        case Effect.ArmTimer ignored -> {}
-        case Effect.ReplyRefused ignored -> {}
-        case Effect.StopRepeating ignored -> {}
-        case Effect.CallNonMember ignored -> {}
-        case Effect.Publish ignored -> {}
+        case Effect.Call _ -> {}
+        case Effect.Respond _ -> {}
+        case Effect.ArmTimer _ -> {}
+        case Effect.ReplyRefused _ -> {}
+        case Effect.StopRepeating _ -> {}
+        case Effect.CallNonMember _ -> {}
+        case Effect.Publish _ -> {}
       }
     }
 

@@ -49,10 +49,10 @@ public final class ScenarioWords {
   public static String of(PeerReply reply) {
     String what =
         switch (reply) {
-          case PeerReply.PreVoteReply ignored -> "pre-vote";
-          case PeerReply.VoteReply ignored -> "vote";
-          case PeerReply.HeartbeatReply ignored -> "heartbeat";
-          case PeerReply.TimeoutNowReply ignored -> "campaign";
+          case PeerReply.PreVoteReply _ -> "pre-vote";
+          case PeerReply.VoteReply _ -> "vote";
+          case PeerReply.HeartbeatReply _ -> "heartbeat";
+          case PeerReply.TimeoutNowReply _ -> "campaign";
         };
     return what + (reply.granted() ? " granted" + remainder(reply) : refusal(reply.header()));
   }
@@ -112,8 +112,8 @@ public final class ScenarioWords {
       case ElectionEvent.MembersConfirmed confirmed ->
           Optional.of("knows configuration %s confirmed".formatted(confirmed.configurationId()));
       case ElectionEvent.Warning warning -> Optional.of("warns: " + warning.message());
-      case ElectionEvent.TaskOverrun ignored -> Optional.empty();
-      case ElectionEvent.EventsLeftOut ignored -> Optional.empty();
+      case ElectionEvent.TaskOverrun _ -> Optional.empty();
+      case ElectionEvent.EventsLeftOut _ -> Optional.empty();
       case ElectionEvent.Stopped stopped ->
           Optional.of("stops" + stopped.failure().map(failure -> ": " + failure).orElse(""));
     };

@@ -21,7 +21,6 @@ import io.github.election4j.internal.settings.ReplicaIds;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
-import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.Sender;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -123,7 +122,7 @@ abstract class PlayedReplicas {
   }
 
   void calls(char letter, boolean wantsMembership, Inquiry.Notice notice, NodeStatus status) {
-    PeerReply unused =
+    var _ =
         policy.onInquiry(
             new Inquiry(member(letter), -letter, true, wantsMembership, notice),
             0,

@@ -425,7 +425,7 @@ class PodsTest extends PlayedReplicas {
           + " much time before it retries")
   void outlastsGrowingDeadline() {
     NodeStatus outside = without(Configuration.NONE);
-    Decision unused = policy.review(outside, false, wallMillis(), now);
+    var _ = policy.review(outside, false, wallMillis(), now);
     now += 4 * SECOND;
     policy.onLookupFailed(new LookupFailure.Thrown("no list within 4 s", false), now);
     List<Decision.Action> later = new ArrayList<>();

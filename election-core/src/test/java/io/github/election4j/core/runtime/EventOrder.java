@@ -114,7 +114,7 @@ final class EventOrder implements ElectionListener {
         stopped = true;
       }
       case ElectionEvent.TaskOverrun overrun -> {}
-      case ElectionEvent.EventsLeftOut ignored -> {}
+      case ElectionEvent.EventsLeftOut _ -> {}
       case ElectionEvent.MembersChanged changed -> {}
       case ElectionEvent.MembersConfirmed confirmed -> {}
       case ElectionEvent.Warning warning -> {}

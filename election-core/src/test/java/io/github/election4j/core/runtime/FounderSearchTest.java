@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
-import io.github.election4j.Registration;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import java.util.LinkedHashMap;
@@ -164,7 +163,7 @@ class FounderSearchTest {
 
     for (String id : List.of("a", "b", "c")) {
       Election added = start(id, () -> warnings.isEmpty() ? List.of() : List.copyOf(there));
-      Registration unused =
+      var _ =
           added.addListener((at, event) -> {
             if (event instanceof ElectionEvent.Warning warning
                 && warning.message().contains("already has one")) {

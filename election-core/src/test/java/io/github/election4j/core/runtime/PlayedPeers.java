@@ -111,10 +111,10 @@ class PlayedPeers implements TransportProvider, NonBlockingTransport {
     PeerReply reply(Sender as, Verdict verdict, long term, ReplyHeader.Hints hints) {
       ReplyHeader header = new ReplyHeader(as, term, request.header().round(), verdict, hints);
       return switch (request) {
-        case PreVoteRequest ignored -> new PreVoteReply(header);
-        case VoteRequest ignored -> new VoteReply(header, 0);
+        case PreVoteRequest _ -> new PreVoteReply(header);
+        case VoteRequest _ -> new VoteReply(header, 0);
         case Heartbeat heartbeat -> new HeartbeatReply(header, heartbeat.configurationId());
-        case TimeoutNow ignored -> new TimeoutNowReply(header);
+        case TimeoutNow _ -> new TimeoutNowReply(header);
       };
     }
   }

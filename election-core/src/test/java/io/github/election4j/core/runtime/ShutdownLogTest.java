@@ -253,6 +253,7 @@ class ShutdownLogTest {
       }
 
       @Override
+      @SuppressWarnings("UnsynchronizedOverridesSynchronized") // Only super.close needs the lock.
       public void close() {
         if (Boolean.getBoolean("closes")) {
           super.close();

@@ -7,7 +7,6 @@ package io.github.election4j.simulation.bytes;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
-import io.github.election4j.Registration;
 import io.github.election4j.core.driver.Outputs;
 import io.github.election4j.core.driver.WiredDriver;
 import io.github.election4j.core.machine.ElectionMachine;
@@ -142,7 +141,7 @@ public final class SimulatedMember {
           wired
               .transport()
               .serve(new ObservedHandler(wired.handler(), checker, run.plan().repetition()));
-          Registration unused = wired.driver().work().whileLeader(leadership -> {});
+          var _ = wired.driver().work().whileLeader(leadership -> {});
           serving = true;
           replica.ifPresent(ReplicaDriver::start);
           if (!eligible) {

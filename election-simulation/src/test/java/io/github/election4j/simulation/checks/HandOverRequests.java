@@ -87,13 +87,13 @@ public final class HandOverRequests {
       case Input.Started started -> eligible = started.eligible();
       case Input.EligibilityChanged changed -> eligible = changed.eligible();
       case Input.ResignRequested request -> requested(request.successor(), step);
-      case Input.ResetRequested ignored -> requireReset(step);
+      case Input.ResetRequested _ -> requireReset(step);
       default -> {}
     }
     ineligibleTerm = eligible ? ineligibleTerm : step.after().term();
     for (Effect effect : step.effects()) {
       switch (effect) {
-        case Effect.EndTasks ignored -> givesUp(step.after());
+        case Effect.EndTasks _ -> givesUp(step.after());
         case Effect.Call call when call.request() instanceof PeerRequest.TimeoutNow ->
             releasesTo(call.peer(), step.after());
         case Effect.HandOverEnded ended -> reports(ended.outcome(), step);

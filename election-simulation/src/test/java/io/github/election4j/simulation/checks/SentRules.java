@@ -77,11 +77,11 @@ public final class SentRules {
     long term = request.header().term();
     switch (request) {
       // A candidate asks while its own vote is being written (design, section 3 rule 3).
-      case PeerRequest.VoteRequest ignored -> {}
-      case PeerRequest.PreVoteRequest ignored -> requireDurableTerm(term, durable, request);
+      case PeerRequest.VoteRequest _ -> {}
+      case PeerRequest.PreVoteRequest _ -> requireDurableTerm(term, durable, request);
       // Nobody leads by a vote that a crash would take back.
-      case PeerRequest.Heartbeat ignored -> requireVote(term, id, durable, request);
-      case PeerRequest.TimeoutNow ignored -> requireVote(term, id, durable, request);
+      case PeerRequest.Heartbeat _ -> requireVote(term, id, durable, request);
+      case PeerRequest.TimeoutNow _ -> requireVote(term, id, durable, request);
     }
   }
 

@@ -109,7 +109,7 @@ final class Exploration {
     }
     trace.add(words.of(moves.action(), state));
     trace.add(violation.getMessage());
-    return trace;
+    return List.copyOf(trace);
   }
 
   /** From which state, and by which action, each state was first reached. */

@@ -157,14 +157,14 @@ final class StepEffects {
           }
           shows(publish.view());
         }
-        case Effect.ArmTimer ignored -> {}
+        case Effect.ArmTimer _ -> {}
         case Effect.Announce announce -> rules.announces(announce.event(), durable);
-        case Effect.EndTasks ignored -> {}
-        case Effect.ReplyRefused ignored -> {}
-        case Effect.StopRepeating ignored -> {}
-        case Effect.CallNonMember ignored -> {}
-        case Effect.HandOverEnded ignored -> {}
-        case Effect.MembersProgress ignored -> {}
+        case Effect.EndTasks _ -> {}
+        case Effect.ReplyRefused _ -> {}
+        case Effect.StopRepeating _ -> {}
+        case Effect.CallNonMember _ -> {}
+        case Effect.HandOverEnded _ -> {}
+        case Effect.MembersProgress _ -> {}
       }
     }
 

@@ -385,12 +385,12 @@ final class HostileRun extends PlayedCluster {
               verdict == Verdict.STALE_INCARNATION ? maybe(this::incarnation) : Optional.empty());
       ReplyHeader header = new ReplyHeader(self, term, round, verdict, hints);
       return switch (request) {
-        case PeerRequest.PreVoteRequest ignored -> new PeerReply.PreVoteReply(header);
-        case PeerRequest.VoteRequest ignored -> new PeerReply.VoteReply(header, promise());
+        case PeerRequest.PreVoteRequest _ -> new PeerReply.PreVoteReply(header);
+        case PeerRequest.VoteRequest _ -> new PeerReply.VoteReply(header, promise());
         case PeerRequest.Heartbeat heartbeat ->
             new PeerReply.HeartbeatReply(
                 header, random.nextBoolean() ? heartbeat.configurationId() : configurationId());
-        case PeerRequest.TimeoutNow ignored -> new PeerReply.TimeoutNowReply(header);
+        case PeerRequest.TimeoutNow _ -> new PeerReply.TimeoutNowReply(header);
       };
     }
 

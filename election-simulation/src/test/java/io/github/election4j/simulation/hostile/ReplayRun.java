@@ -113,7 +113,7 @@ final class ReplayRun extends PlayedCluster {
       int which = random.nextBoolean() ? sent.size() - 1 : random.nextInt(sent.size());
       PeerRequest request = sent.get(which);
       String sender = request.header().sender().id();
-      messenger().ask(node, request, Messenger.origin("on the way", sender, false), ignored -> {});
+      messenger().ask(node, request, Messenger.origin("on the way", sender, false), _ -> {});
     }
   }
 

@@ -163,8 +163,8 @@ public final class SimulatedEnvelopes implements Router.Receiver {
       question.endedAt = process.now();
       question.result =
           switch (failure) {
-            case TimeoutException ignored -> Result.TIMED_OUT;
-            case ConnectException ignored -> Result.REFUSED;
+            case TimeoutException _ -> Result.TIMED_OUT;
+            case ConnectException _ -> Result.REFUSED;
             case null, default -> Result.ANSWERED;
           };
     });

@@ -93,7 +93,7 @@ final class JudgedCall {
     try {
       switch (command) {
         case Update update -> returned(election.updateMembers(update.members(), timeout));
-        case Resign ignored -> returned(election.resign(timeout));
+        case Resign _ -> returned(election.resign(timeout));
         case Transfer transfer -> returned(election.transferTo(transfer.successor(), timeout));
       }
     } catch (ElectionException
@@ -128,14 +128,14 @@ final class JudgedCall {
     NodeView view = process.view();
     Optional<Leader> next = view.leader().filter(leader -> leader.term() > term);
     return switch (thrown) {
-      case NotLeaderException ignored ->
+      case NotLeaderException _ ->
           command instanceof Update ? !undisturbed : view.role() != Role.LEADER;
-      case IllegalStateException ignored -> view.isEnded();
-      case InterruptedException ignored -> interrupted.getAsBoolean();
-      case TimeoutException ignored -> process.now() - beganNanos >= timeout.toNanos();
-      case ElectionException ignored when command instanceof Update update ->
+      case IllegalStateException _ -> view.isEnded();
+      case InterruptedException _ -> interrupted.getAsBoolean();
+      case TimeoutException _ -> process.now() - beganNanos >= timeout.toNanos();
+      case ElectionException _ when command instanceof Update update ->
           update.members().stream().noneMatch(member -> member.voter() && member.priority() > 0);
-      case ElectionException ignored when command instanceof Transfer transfer ->
+      case ElectionException _ when command instanceof Transfer transfer ->
           stillLeads()
               || next.filter(leader -> !leader.id().equals(transfer.successor())).isPresent();
       default -> false;

@@ -148,7 +148,7 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
         unanswered.put(received.number(), new Asked(received, nowNanos, promised, inForce));
       }
       case Input.ProcessDead dead -> provedDead(dead);
-      case Input.RecordDurable ignored -> awaitsDisk = false;
+      case Input.RecordDurable _ -> awaitsDisk = false;
       case Input.Failed failed when !process.writes().hasFailed() ->
           throw new Violation(
               Invariant.NODE_FAILS_FOR_A_REASON, node.id() + " failed: " + failed.reason());
@@ -187,7 +187,7 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
       watch.appliesMembers(index, node.store().load(), process.now());
     }
     switch (effect) {
-      case Effect.Persist ignored -> awaitsDisk = true;
+      case Effect.Persist _ -> awaitsDisk = true;
       case Effect.Respond respond -> respond(respond);
       case Effect.Call call -> call(call.request());
       case Effect.Announce announce ->

@@ -407,8 +407,7 @@ class RollbackTest {
   @Test
   @DisplayName("An InterruptedException outside a run commits, as Spring defines")
   void outsideRun() {
-    Bank bank =
-        start(PlainJob.class, LONG_GRACE, (run, unused, election) -> {}).getBean(Bank.class);
+    Bank bank = start(PlainJob.class, LONG_GRACE, (run, _, election) -> {}).getBean(Bank.class);
     Step interrupted =
         () -> {
           debit();

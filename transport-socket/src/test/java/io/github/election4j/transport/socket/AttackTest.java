@@ -98,7 +98,7 @@ class AttackTest {
     a.transport.peersChanged(List.of(b.member));
     b.transport.peersChanged(List.of(a.member));
     for (int i = 0; i < 40; i++) {
-      RawConnection unused = greet(a, new Hello(Node.GROUP, "b", 1 + i));
+      var _ = greet(a, new Hello(Node.GROUP, "b", 1 + i));
       assertEquals(i, b.callUntilAnswered(a.member, i));
     }
     Await.until("others had to go", () -> over(a, Limit.CONNECTIONS_OF_MEMBER) >= 36);

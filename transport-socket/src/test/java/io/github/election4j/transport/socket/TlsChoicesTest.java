@@ -150,7 +150,7 @@ class TlsChoicesTest {
     SSLEngine engine = SSLContext.getDefault().createSSLEngine();
     engine.setUseClientMode(true);
     ByteBuffer bytes = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
-    var unused = engine.wrap(ByteBuffer.allocate(0), bytes);
+    var _ = engine.wrap(ByteBuffer.allocate(0), bytes);
     return Arrays.copyOf(bytes.array(), bytes.position());
   }
 }

@@ -101,7 +101,7 @@ public final class RequestLimiter {
   }
 
   private void enqueue(Permit permit, Set<String> addresses, Priority priority, Duration expiry) {
-    Lane lane = lanes.computeIfAbsent(addresses, ignored -> new Lane());
+    Lane lane = lanes.computeIfAbsent(addresses, _ -> new Lane());
     lane.waiting.add(
         new Request(permit, addresses, priority, requests++, expiry, new AtomicBoolean()));
     grantWaiting(lane);

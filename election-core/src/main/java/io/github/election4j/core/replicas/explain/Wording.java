@@ -97,8 +97,8 @@ public final class Wording {
   private Explanation of(BootstrapDecision decision) {
     Times times = settings.times();
     return switch (decision) {
-      case BootstrapDecision.NotListed ignored -> untilListed();
-      case BootstrapDecision.TooManyAddresses ignored ->
+      case BootstrapDecision.NotListed _ -> untilListed();
+      case BootstrapDecision.TooManyAddresses _ ->
           waiting(
               "until the replica list has at most %d addresses".formatted(WireLimits.MAX_MEMBERS));
       case BootstrapDecision.TooLarge large ->
@@ -129,16 +129,16 @@ public final class Wording {
       case BootstrapDecision.LacksOwnPod at ->
           waiting("for %s to find its own pod in the replica list".formatted(at.address()))
               .withMoreDetails("See that replica's log for the cause.");
-      case BootstrapDecision.NotEmpty ignored ->
+      case BootstrapDecision.NotEmpty _ ->
           waiting(
               "until every listed replica has run for %s s"
                   .formatted(seconds(times.bootstrapWaitNanos())));
-      case BootstrapDecision.LeaseMayLast ignored ->
+      case BootstrapDecision.LeaseMayLast _ ->
           waiting("until the lease of any earlier leader has expired");
-      case BootstrapDecision.NobodyEligible ignored -> waiting("until a replica is ready to lead");
-      case BootstrapDecision.NotProposer ignored -> waiting("for the first election");
-      case BootstrapDecision.NeedsLookup ignored -> waiting("for the first election");
-      case BootstrapDecision.Permitted ignored -> waiting("for the first election");
+      case BootstrapDecision.NobodyEligible _ -> waiting("until a replica is ready to lead");
+      case BootstrapDecision.NotProposer _ -> waiting("for the first election");
+      case BootstrapDecision.NeedsLookup _ -> waiting("for the first election");
+      case BootstrapDecision.Permitted _ -> waiting("for the first election");
     };
   }
 
@@ -210,7 +210,7 @@ public final class Wording {
   private static String of(LookupFailure failure) {
     return switch (failure) {
       case LookupFailure.Thrown thrown -> thrown.message();
-      case LookupFailure.Empty ignored -> "the result is empty";
+      case LookupFailure.Empty _ -> "the result is empty";
       case LookupFailure.TimedOut late when late.wasQueued() ->
           "it never began, because busy virtual threads hold all carrier threads. If a job or task"
               + " computes for long, set platform-threads";
@@ -239,11 +239,11 @@ public final class Wording {
   /** A clause that follows "because". */
   public String of(RestartReason reason) {
     return switch (reason) {
-      case RestartReason.Unlisted ignored ->
+      case RestartReason.Unlisted _ ->
           list
               + " no longer includes this replica's pod, which was deleted by force or has lost a"
               + " label";
-      case RestartReason.UnboundFounder ignored ->
+      case RestartReason.UnboundFounder _ ->
           "an initial member of its cluster has not stored the member list, and has probably"
               + " stopped";
       case RestartReason.OtherCluster at ->
@@ -252,8 +252,8 @@ public final class Wording {
       case RestartReason.ForeignLeader at ->
           "it had joined the cluster of another application: %s does not include the leader at %s, and that leader's replica list does not include this replica. Give each application its own group; stop all replicas of an application before you change its group. atLeastOnceWithin then repeats a finished run"
               .formatted(list, at.address());
-      case RestartReason.Full ignored -> "it was dropped from a cluster that has " + maximum();
-      case RestartReason.MajorityLost ignored ->
+      case RestartReason.Full _ -> "it was dropped from a cluster that has " + maximum();
+      case RestartReason.MajorityLost _ ->
           "its cluster has lost the majority of its voters: they are gone from %s, or new processes answer at their addresses"
               .formatted(list);
     };

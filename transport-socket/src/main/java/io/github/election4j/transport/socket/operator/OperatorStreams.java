@@ -138,7 +138,7 @@ final class OperatorStreams {
           "the connection has been used for %d groups, which is the limit; open another"
               .formatted(numbers.size()));
     }
-    return numbers.computeIfAbsent(group, unused -> numbers.size());
+    return numbers.computeIfAbsent(group, _ -> numbers.size());
   }
 
   private Frame exchange(OperatorCall call, int stream, Request request)

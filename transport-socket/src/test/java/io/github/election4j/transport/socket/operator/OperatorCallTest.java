@@ -56,7 +56,7 @@ class OperatorCallTest {
   private void refuseAll(ServerSocket member, int slow, boolean silently) {
     for (int attempt = 1; true; attempt++) {
       try (Socket socket = member.accept()) {
-        Frame unused = OperatorCall.read(socket, Hello.MAX_BYTES);
+        var _ = OperatorCall.read(socket, Hello.MAX_BYTES);
         nowNanos.addAndGet(attempt <= slow ? Duration.ofSeconds(2).toNanos() : 0);
         if (attempt > slow || !silently) {
           socket.getOutputStream().write(Frame.refused(0, "attempt " + attempt).toBytes());
