@@ -32,8 +32,8 @@
     <made>${project.basedir}/target</made>
 
     <election4j.version>0.1.0-SNAPSHOT</election4j.version>
-    <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
-    <jraft.version>1.3.15.bugfix</jraft.version>
+    <jgroups-raft.version>1.1.6.Final</jgroups-raft.version>
+    <jraft.version>1.4.1</jraft.version>
     <ratis.version>3.3.0</ratis.version>
     <curator.version>5.9.0</curator.version>
     <slf4j.version>2.0.20</slf4j.version>
