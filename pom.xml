@@ -399,7 +399,8 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.8.0</version>
+        <!-- Later versions do not run on Maven 3.8, so they cannot tell its users which Maven to install. -->
+        <version>3.7.0</version>
         <executions>
           <execution>
             <id>rules</id>

@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks or applies the format of every Java file of the project. The build runs it as a source
- * file, so that one JVM start does for all modules and the formatter runs on the JDK that was
- * found, not on the one that runs Maven.
+ * file, so that one JVM start does for all modules.
  */
 final class Format {
 

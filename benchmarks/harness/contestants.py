@@ -31,7 +31,7 @@ class Contestant:
         # Of Curator's latch only the holder knows that it leads.
         self.all_know_leader = more.get('all_know_leader', True)
         self.resident = more.get('resident', False)
-        # With an ahead-of-time cache, which training.py makes, and of which only newer JDKs know.
+        # With an ahead-of-time cache, which training.py makes.
         self.trained = more.get('trained', False)
         # The property of pom.xml that has the library's version. Only other libraries have one.
         self.version = more.get('version')

@@ -49,8 +49,8 @@ final class Image {
    * because {@code IgnoreUnrecognizedVMOptions} does not cover options that jlink stores.
    *
    * <p>{@code TrimNativeHeapInterval} needs glibc; with the small young generation it saves a sixth
-   * of an idle member's memory. {@code -AOTReplayTraining} needs JDK 25; without it the JVM
-   * compiles the cache's hot methods at each start, a quarter of the time to the first leader.
+   * of an idle member's memory. Without {@code -AOTReplayTraining} the JVM compiles the cache's hot
+   * methods at each start, a quarter of the time to the first leader.
    */
   private static final List<String> OPTIONAL_OPTIONS =
       List.of(

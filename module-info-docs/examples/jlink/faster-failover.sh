@@ -1,7 +1,5 @@
 # The first failover loads many classes. Record them in an ahead-of-time cache (about 20 MiB) for each new image, and start all
 # members with -XX:AOTCache=app.aot. The training run must take over from a leader, as in failover.sh. The last three lines check the cache.
-#
-# On older JDKs, `jlink --generate-cds-archive` adds 27 MiB and speeds up only the start.
 set -eu
 
 sh failover.sh -XX:AOTCacheOutput=app.aot

@@ -77,6 +77,7 @@ class ImageBuildProcessTest {
     String none = lastLineAfterMavenPrints("The JAVA_HOME environment variable is not defined\n");
 
     assertTrue(none.startsWith("Missing: a JDK of 25 or newer"), none);
+    assertEquals(none, lastLineAfterMavenPrints("[ERROR] No compiler is provided\n"));
     assertEquals(tooOld, lastLineAfterMavenPrints("[ERROR] " + tooOld + "\n"));
     assertEquals("exit status 1", lastLineAfterMavenPrints("[ERROR] COMPILATION ERROR\n"));
   }

@@ -15,7 +15,6 @@ import java.net.ProtocolException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.AccessDeniedException;
-import java.security.Security;
 import java.security.cert.CertificateException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -116,13 +115,10 @@ final class ApiServer {
           e.getCause() instanceof CertificateException
               ? "the certificate of " + describe(endpoint) + " is not trusted"
               : "the TLS handshake with " + describe(endpoint) + " has failed";
-      // The API server agrees on keys only by elliptic curves, even if its certificate is RSA.
       String remedy =
-          Security.getProviders("KeyFactory.EC") == null
-              ? "This Java runtime lacks elliptic curves. Link it with the module jdk.crypto.ec"
-              : "Check that the server's certificate is valid for that address, and is signed by an"
-                  + " authority in the pod's ca.crt. If it is valid only for the service's name,"
-                  + " set KUBERNETES_SERVICE_HOST=kubernetes.default.svc";
+          "Check that the server's certificate is valid for that address, and is signed by an"
+              + " authority in the pod's ca.crt. If it is valid only for the service's name,"
+              + " set KUBERNETES_SERVICE_HOST=kubernetes.default.svc";
       throw new IOException(problem + quote(e) + ". " + remedy, e);
     }
   }

@@ -34,8 +34,6 @@ import java.net.Socket;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.Provider;
-import java.security.Security;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -316,23 +314,6 @@ class KubernetesPodSourceTest {
         assertTrue(message.contains("ca.crt"), message);
         assertTrue(message.contains("KUBERNETES_SERVICE_HOST=kubernetes.default.svc"), message);
       }
-    }
-  }
-
-  @Test
-  @DisplayName("If the runtime has no elliptic curves, a failed handshake names the missing module")
-  void noEllipticCurves() throws Exception {
-    server.present(authority.issue("127.0.0.2"));
-    assertFalse(assertFails("is not trusted", this::list).contains("jdk.crypto.ec"));
-
-    Provider curves = Security.getProvider("SunEC");
-    int position = List.of(Security.getProviders()).indexOf(curves) + 1;
-    Security.removeProvider(curves.getName());
-    try {
-      String message = assertFails("module jdk.crypto.ec", this::list);
-      assertFalse(message.contains("KUBERNETES_SERVICE_HOST"), message);
-    } finally {
-      Security.insertProviderAt(curves, position);
     }
   }
 
