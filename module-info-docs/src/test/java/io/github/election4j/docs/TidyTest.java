@@ -51,8 +51,8 @@ class TidyTest {
        */
       """;
 
-  /** What the library does not call. The wall clock times nothing. */
-  private static final Set<String> NOT_IN_MAIN = Set.of("System.currentTimeMillis");
+  /** Main code must not time anything by the wall clock, which can jump. */
+  private static final String WALL_CLOCK = "System.currentTimeMillis";
 
   private static final Path SYSTEM_TESTS = Project.ROOT.resolve("system-tests");
 
@@ -207,7 +207,7 @@ class TidyTest {
       String used = selected.toString();
       boolean maySleep = application || (main && PROGRAMS.stream().anyMatch(path::startsWith));
       refuse(
-          (used.equals("Thread.sleep") && !maySleep) || (main && NOT_IN_MAIN.contains(used)),
+          (used.equals("Thread.sleep") && !maySleep) || (main && used.equals(WALL_CLOCK)),
           selected,
           "uses " + used);
       refuse(
