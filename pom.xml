@@ -393,8 +393,9 @@
       </plugin>
 
       <!--
-        Fails the build if a module has a third-party dependency outside the test scope. This plugin comes first, so that
-        its message on an old Maven or JDK precedes other errors. The script "election" repeats each "Missing:" message.
+        Fails the build if Maven or the JDK is too old, or if a module has a third-party dependency outside the test scope.
+        This plugin comes first, because the other plugins fail on old tools without naming the cause. The script
+        "election" repeats each "Missing:" message.
       -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -71,7 +71,7 @@ final class RawConnection implements AutoCloseable {
                   LockSupport.parkNanos(DRIP_NANOS);
                 }
               } catch (IOException disconnected) {
-                // That is what is waited for.
+                // The member is expected to close the connection before all bytes are sent.
               }
             });
     readToTheEnd();
