@@ -26,6 +26,8 @@ import java.util.stream.IntStream;
  * @param exclusivity knows each member by its host
  * @param exchanges the replies that members have sent
  * @param guardedTasks says for each member whether a task runs that no other may overlap
+ * @param knownAsIneligible the members that have been ineligible for so long that their leader must
+ *     know
  */
 public record GroupRecord(
     ElectionSettings settings,
@@ -33,7 +35,8 @@ public record GroupRecord(
     BallotHistory ballots,
     PromiseLedger promises,
     Set<Exchange> exchanges,
-    Map<String, BooleanSupplier> guardedTasks) {
+    Map<String, BooleanSupplier> guardedTasks,
+    Set<String> knownAsIneligible) {
 
   record Exchange(String responder, Request request, Reply reply) {}
 
@@ -62,7 +65,8 @@ public record GroupRecord(
         new BallotHistory(run.findings(), settings.group()),
         promises,
         exchanges,
-        new LinkedHashMap<>());
+        new LinkedHashMap<>(),
+        new HashSet<>());
   }
 
   void onCrash(int host) {

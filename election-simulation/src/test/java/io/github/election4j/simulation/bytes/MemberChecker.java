@@ -59,7 +59,6 @@ final class MemberChecker {
   private Optional<Change> change = Optional.empty();
   private Optional<RequestHeader> lastHeartbeat = Optional.empty();
   private boolean mayFail;
-  private boolean knownAsIneligible;
 
   /** The latest change of voters in this leadership. */
   private record Change(Configuration before, Configuration after) {}
@@ -76,6 +75,7 @@ final class MemberChecker {
     this.process = process;
     this.host = host;
     this.id = id;
+    group.knownAsIneligible().remove(id);
     settings = machine.settings();
     timing = group.settings().timing();
     shown = machine.view();
@@ -100,7 +100,7 @@ final class MemberChecker {
   }
 
   void setKnownAsIneligible() {
-    knownAsIneligible = true;
+    group.knownAsIneligible().add(id);
   }
 
   /** Takes the view that readers see now, which may be the same as before. */
@@ -126,7 +126,8 @@ final class MemberChecker {
       long until = before.lease().untilNanos();
       leaseAtEndUntil = process.trueTimeOf(until - longest < 0 ? until : longest);
     }
-    if (knownAsIneligible && (view.role() == Role.PRE_CANDIDATE || view.role() == Role.CANDIDATE)) {
+    if (group.knownAsIneligible().contains(id)
+        && (view.role() == Role.PRE_CANDIDATE || view.role() == Role.CANDIDATE)) {
       report(Invariant.INELIGIBLE_DOES_NOT_CAMPAIGN, "is " + view.role());
     }
     if (view.role() == Role.FAILED && !mayFail) {
@@ -222,7 +223,7 @@ final class MemberChecker {
             || (leadership.term() == shown.term() && run.now() < leaseAtEndUntil));
   }
 
-  void onRequestSent(PeerRequest request) {
+  void onRequestSent(String peer, PeerRequest request) {
     if (!process.isAlive()) {
       return;
     }
@@ -232,6 +233,10 @@ final class MemberChecker {
       group.exclusivity().leaseEnds().released(host, handOver.release().term());
       if (!tasks.running().isEmpty()) {
         report(Invariant.RELEASED_WHEN_DONE, "releases its lease while a task runs");
+      }
+      // Not judged on arrival, because a delayed request can predate the peer's ineligibility.
+      if (group.knownAsIneligible().contains(peer)) {
+        report(Invariant.INELIGIBLE_IS_PASSED_BY, "hands over to " + peer);
       }
     }
   }
@@ -279,9 +284,6 @@ final class MemberChecker {
   void onReplySent(PeerRequest request, long receivedNanos, PeerReply reply) {
     group.exchanges().add(new GroupRecord.Exchange(id, request, reply));
     run.stretches().onReply(request, reply);
-    if (knownAsIneligible && request instanceof PeerRequest.TimeoutNow) {
-      report(Invariant.INELIGIBLE_IS_PASSED_BY, "gets " + request);
-    }
     if (!process.isAlive() || !reply.granted()) {
       return;
     }

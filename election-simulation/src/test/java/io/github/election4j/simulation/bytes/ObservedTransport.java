@@ -28,7 +28,7 @@ record ObservedTransport(NonBlockingTransport real, MemberChecker checker, Execu
   @Override
   public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
     PeerRequest toPeer = (PeerRequest) request;
-    checker.onRequestSent(toPeer);
+    checker.onRequestSent(member.id(), toPeer);
     real.send(member, request, timeout, new ObservedReceiver(receiver, member.id(), toPeer));
   }
 
