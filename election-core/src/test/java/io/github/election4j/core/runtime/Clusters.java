@@ -46,7 +46,8 @@ public final class Clusters {
   /**
    * For tests that allow the leader to change at any moment, and for a sole voter. The lease of a
    * sole voter never expires, but its first election waits for two election timeouts. Start all
-   * founders of a larger cluster: stalls can prolong the wait for a missing founder without limit.
+   * founders of a larger cluster, because stalls prolong the contact wait for a missing founder. A
+   * test of that wait uses simulated time, or has the tag {@code real-time}.
    */
   public static final ElectionSettings QUICK = settings(30, 150, 200, 150);
 

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -107,6 +108,7 @@ class SecondClusterTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
+  @Tag("real-time") // The leader is elected when the contact wait ends.
   @DisplayName("With minimumFounders(2), two of three listed members elect a leader")
   void loweredMinimum(int groups) {
     start(groups, () -> founder("a").minimumFounders(2));
@@ -117,6 +119,7 @@ class SecondClusterTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
+  @Tag("real-time") // The leader is elected when the contact wait ends.
   @DisplayName("Two of three members with volatile votes elect a leader")
   void volatileMajority(int groups) {
     start(groups, () -> listing(Election.builder("a").volatileVotes()));
