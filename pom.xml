@@ -107,6 +107,16 @@
     <test.timeout>3m</test.timeout>
     <surefire.timeout>1200</surefire.timeout>
 
+    <!--
+      How many test classes run side by side in one JVM. Most tests wait most of the time, so this exceeds the number of
+      processors. A class that must run alone says @Isolated.
+    -->
+    <parallel.classes>4</parallel.classes>
+
+    <!-- The compiled classes of .mvn/test-jvm, which are on the class path of every test JVM. -->
+    <test.jvm.classes>${maven.multiModuleProjectDirectory}/target/test-jvm</test.jvm.classes>
+    <test.jvm.sources>StandardErrorFile.java</test.jvm.sources>
+
     <!-- Whether Surefire prints the result and duration of each test class. Failures are always printed. -->
     <each.test.class>false</each.test.class>
 
@@ -279,7 +289,24 @@
           <configuration>
             <excludedGroups>${left.out}</excludedGroups>
             <printSummary>${each.test.class}</printSummary>
+            <additionalClasspathElements>
+              <element>${test.jvm.classes}</element>
+            </additionalClasspathElements>
+            <!--
+              Do not use a junit-platform.properties. Before the phase "package", the file would also configure the
+              modules that depend on this module's tests, so "mvn test" and "mvn verify" would differ.
+            -->
             <systemPropertyVariables>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+              <junit.jupiter.extensions.autodetection.include>StandardErrorFile</junit.jupiter.extensions.autodetection.include>
+              <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+              <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
+              <junit.jupiter.testclass.order.default>org.junit.jupiter.api.ClassOrderer$OrderAnnotation</junit.jupiter.testclass.order.default>
+              <!-- The tests of one class run in turn, because they use the same ids and addresses. -->
+              <junit.jupiter.execution.parallel.mode.default>same_thread</junit.jupiter.execution.parallel.mode.default>
+              <junit.jupiter.execution.parallel.config.executor-service>WORKER_THREAD_POOL</junit.jupiter.execution.parallel.config.executor-service>
+              <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
+              <junit.jupiter.execution.parallel.config.fixed.parallelism>${parallel.classes}</junit.jupiter.execution.parallel.config.fixed.parallelism>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
@@ -437,6 +464,49 @@
         </executions>
       </plugin>
 
+      <!-- This plugin and the next build .mvn/test-jvm, once for all modules. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-jvm</id>
+            <phase>process-test-resources</phase>
+            <inherited>false</inherited>
+            <goals>
+              <goal>testResources</goal>
+            </goals>
+            <configuration>
+              <resources>
+                <resource>
+                  <directory>.mvn/test-jvm/resources</directory>
+                </resource>
+              </resources>
+              <outputDirectory>${test.jvm.classes}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-jvm</id>
+            <phase>test-compile</phase>
+            <inherited>false</inherited>
+            <goals>
+              <goal>testCompile</goal>
+            </goals>
+            <configuration>
+              <compileSourceRoots>${project.basedir}/.mvn/test-jvm/java</compileSourceRoots>
+              <testIncludes>${test.jvm.sources}</testIncludes>
+              <outputDirectory>${test.jvm.classes}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
       <!-- Downloads google-java-format, which the next plugin runs on all Java files. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -511,6 +581,42 @@
       <properties>
         <each.test.class>true</each.test.class>
       </properties>
+    </profile>
+
+    <!-- -Drepeat=5: runs the selected tests five times in one JVM. -->
+    <profile>
+      <id>repeat</id>
+      <activation>
+        <property>
+          <name>repeat</name>
+        </property>
+      </activation>
+      <properties>
+        <test.jvm.sources>*.java</test.jvm.sources>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <version>${junit.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <systemPropertyVariables>
+                  <junit.platform.launcher.interceptors.enabled>true</junit.platform.launcher.interceptors.enabled>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
 
     <!-- mvn -N -Dformat validate: formats all Java files. -->

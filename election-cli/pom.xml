@@ -17,6 +17,8 @@
   <properties>
     <fuzzing.skip>false</fuzzing.skip>
     <fuzzing.target>io.github.election4j.cli.supervision.LinesFuzzTarget</fuzzing.target>
+    <!-- These tests start few members, so the log of a failed test can have each line at INFO. -->
+    <argLine>"${quick.jvm}"</argLine>
   </properties>
 
   <dependencies>

@@ -25,6 +25,8 @@
     </argLine>
     <fuzzing.skip>false</fuzzing.skip>
     <fuzzing.target>io.github.election4j.core.store.VoteSlotFuzzTarget</fuzzing.target>
+    <!-- This module has the most tests that wait for an election. -->
+    <parallel.classes>14</parallel.classes>
   </properties>
 
   <dependencies>

@@ -20,6 +20,8 @@
       --add-reads=io.github.election4j.jfr=io.github.election4j.transport.inmemory
       ${tests.jvm}
     </argLine>
+    <!-- Each test class must run alone, because a recording has the events of the whole JVM. -->
+    <parallel.classes>1</parallel.classes>
   </properties>
 
   <dependencies>

@@ -20,6 +20,8 @@
       --add-reads=io.github.election4j.jmx=io.github.election4j.transport.inmemory
       ${tests.jvm}
     </argLine>
+    <!-- Each test class must run alone, because all use the JVM's MBean server. -->
+    <parallel.classes>1</parallel.classes>
   </properties>
 
   <dependencies>

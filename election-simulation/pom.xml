@@ -83,18 +83,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!--
-            Simulations wait for nothing, so each processor runs one test. A junit-platform.properties would collide
-            with the core's file, which "mvn test" puts on this class path.
-          -->
-          <properties>
-            <configurationParameters>
-              junit.jupiter.execution.parallel.enabled=true
-              junit.jupiter.execution.parallel.mode.default=concurrent
-              junit.jupiter.execution.parallel.config.executor-service=WORKER_THREAD_POOL
-              junit.jupiter.execution.parallel.config.strategy=dynamic
-            </configurationParameters>
-          </properties>
+          <!-- Simulations wait for nothing, so each processor runs one class. -->
+          <systemPropertyVariables>
+            <junit.jupiter.execution.parallel.config.strategy>dynamic</junit.jupiter.execution.parallel.config.strategy>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

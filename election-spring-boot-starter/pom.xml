@@ -19,6 +19,8 @@
     <spring-boot-4.version>4.2.1</spring-boot-4.version>
     <!-- The version that Spring Boot 3.5 brings. -->
     <spring-6.version>6.2.19</spring-6.version>
+    <!-- Each test class must run alone, because the tests count threads and share Spring's logging system. -->
+    <parallel.classes>1</parallel.classes>
   </properties>
 
   <dependencies>
@@ -145,13 +147,6 @@
         <configuration>
           <!-- These tests run on Spring Boot 3.5 alone. system-tests/spring-service/run runs applications on both versions. -->
           <classpathDependencyExcludes>org.springframework.boot:spring-boot-health</classpathDependencyExcludes>
-          <systemPropertyVariables>
-            <!--
-              The tests count threads and share Spring's logging system. Before the phase "package", the class path has
-              the junit-platform.properties of election-api, which would run them in parallel.
-            -->
-            <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

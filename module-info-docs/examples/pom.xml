@@ -33,6 +33,8 @@
     <!-- They are others' code, so to say: compiled as others compile theirs. An option that changes nothing. -->
     <errorprone.main>-J-Xshare:auto</errorprone.main>
     <errorprone.tests>-J-Xshare:auto</errorprone.tests>
+    <!-- Several test classes start JVMs, which take processor time from each other. -->
+    <parallel.classes>2</parallel.classes>
   </properties>
 
   <build>

@@ -12,7 +12,6 @@ import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.cli.testkit.Golden;
 import io.github.election4j.cli.testkit.StallProof;
@@ -29,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Compares the command's interface with a recorded transcript: subcommands, options, variables,
@@ -184,8 +182,6 @@ class GoldenTest {
       resign --json
       reset --id a --json
       """;
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private final StringBuilder transcript = new StringBuilder();
 

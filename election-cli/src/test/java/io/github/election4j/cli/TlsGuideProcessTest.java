@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.Manual;
 import io.github.election4j.cli.testkit.Replicas;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,8 +41,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class TlsGuideProcessTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final String PAGE = "guide/tls.md";
   private static final Pattern ADDRESS = Pattern.compile("10\\.0\\.0\\.\\d:7400");

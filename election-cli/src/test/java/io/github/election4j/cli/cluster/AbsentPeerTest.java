@@ -8,7 +8,6 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.SocketTransport;
@@ -19,13 +18,10 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Unreachable peers when the transport sends heartbeats on the leader's behalf")
 class AbsentPeerTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   @TempDir private Path folder;
 

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Tests forged requests. Without TLS, anybody who can connect to a member can send requests under
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @DisplayName("An attacker who can connect to the members of a cluster")
 @Tag("real-time")
+@Isolated("reads the log of the whole JVM")
 class AttackedClusterTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();

@@ -12,7 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.testkit.TestAuthority;
@@ -30,13 +29,10 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The leader search of SocketTransport.findLeader()")
 class FindLeaderTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private final Map<String, String> properties = new HashMap<>();
   private Member member;

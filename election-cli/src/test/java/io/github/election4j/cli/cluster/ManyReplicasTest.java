@@ -11,7 +11,6 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Role;
 import io.github.election4j.cli.cluster.CountingRelays.Traffic;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Replicas;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
@@ -26,13 +25,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 @DisplayName("Large clusters of replicas on the socket transport")
 @Tag("thorough")
 class ManyReplicasTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final int LIMIT = 100;
   private static final int SURPLUS = 5;

@@ -25,9 +25,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @DisplayName("Replicas that are replaced by others at new addresses")
 @Tag("thorough")
+@Isolated("replaces standard error, and counts the threads and the heap of the JVM")
 class ReplacedReplicasTest {
 
   private static final PrintStream ERR = System.err;

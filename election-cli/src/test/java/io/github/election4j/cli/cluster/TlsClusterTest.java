@@ -12,7 +12,6 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings.AllowAdmin;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.TestAuthority;
@@ -37,14 +36,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A cluster with TLS")
 @Tag("real-time")
 class TlsClusterTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final String GROUP = "default";
   private static final String OPERATOR = "election://default?role=operator";

@@ -31,11 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.ResourceLockTarget;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,11 +40,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @DisplayName("The supervised program that election run starts on the leader")
 @Tag("thorough")
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock(
-    value = "processors",
-    mode = ResourceAccessMode.READ,
-    target = ResourceLockTarget.CHILDREN)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class LeaderProgramProcessTest {
 
@@ -87,7 +77,6 @@ class LeaderProgramProcessTest {
   @DisplayName(
       "election run --json reports the supervised program's process id on start, and the"
           + " exit status on exit")
-  @ResourceLock("processors")
   void events() throws Exception {
     ElectionImage.Result result = run("true", "--json");
     assertEquals(0, result.status());
@@ -148,7 +137,6 @@ class LeaderProgramProcessTest {
   @DisplayName(
       "On SIGTERM or SIGINT, election run terminates the supervised program, forcibly if necessary,"
           + " before exiting")
-  @ResourceLock("processors")
   @Tag("real-time") // The program must be gone within KILL_TIMEOUT after the grace period.
   void endsWithTheMember(String signal, String trap) throws Exception {
     String script = trap + "echo pid $$; while :; do sleep 1; done";
@@ -201,7 +189,6 @@ class LeaderProgramProcessTest {
   @DisplayName(
       "After a program was reported as stuck, election run exits with status 4 unless the"
           + " supervisor confirms that the program has ended")
-  @ResourceLock("processors")
   @Tag("real-time") // The report must arrive before the member considers the supervisor hung.
   void stuck(boolean endsLate, boolean supervisorDies, int status) throws Exception {
     member.addAll(List.of("--grace", "100ms", "--", "sh", "-c", "echo pid $$; exec sleep 1000"));

@@ -26,11 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.ResourceLockTarget;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,11 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @DisplayName("A member started by election run")
 @Tag("thorough")
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock(
-    value = "processors",
-    mode = ResourceAccessMode.READ,
-    target = ResourceLockTarget.CHILDREN)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class RunProcessTest {
 
@@ -64,7 +54,6 @@ class RunProcessTest {
   @DisplayName(
       "On SIGTERM or SIGINT, election run gives up the leadership, prints the stopped event and"
           + " exits with status 0")
-  @ResourceLock("processors")
   @Tag("real-time") // The member logs a second line unless it is elected within 2 s.
   void endsOnASignal(String signal) throws Exception {
     // With short timeouts, a busy machine would cause additional log messages.

@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.testkit.Await;
@@ -25,15 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("election run --check, for a member beyond loopback that lists only itself")
 class SoleMemberCheckTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private final ByteArrayOutputStream messages = new ByteArrayOutputStream();
 

@@ -17,7 +17,6 @@ import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName(
@@ -41,8 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
         + " groups")
 @Tag("thorough")
 class GatesTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final List<String> GROUPS = List.of("g", "h", "i");
   private static final String ALL = " --group g --group h --group i";

@@ -12,7 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.testkit.Await;
@@ -28,15 +27,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("election health against real members")
-@Execution(ExecutionMode.CONCURRENT)
 class HealthSubcommandTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final ByteArrayOutputStream messages = new ByteArrayOutputStream();

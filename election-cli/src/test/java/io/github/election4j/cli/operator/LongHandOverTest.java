@@ -12,7 +12,6 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.Schedule;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.testkit.Await;
@@ -32,20 +31,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("An admin command whose hand-over takes long")
 @Tag("thorough")
-@Execution(ExecutionMode.CONCURRENT)
 class LongHandOverTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final List<String> FOUNDERS = List.of("a", "b", "c");
 

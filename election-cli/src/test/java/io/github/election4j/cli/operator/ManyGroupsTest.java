@@ -13,7 +13,6 @@ import io.github.election4j.ElectionSettings.AllowAdmin;
 import io.github.election4j.Member;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.testkit.Await;
@@ -36,14 +35,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("election members with many groups")
 @Tag("thorough")
 class ManyGroupsTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   /** The JSON output for a refused change, up to the value of the field {@code detail}. */
   private static final String INVALID = "\"outcome\":\"invalid\",\"detail\":\"";

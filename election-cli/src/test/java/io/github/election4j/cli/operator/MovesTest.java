@@ -13,7 +13,6 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.Member;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.testkit.Await;
@@ -31,7 +30,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,8 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("New addresses for all voters, over sockets")
 class MovesTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final Duration POLL = Duration.ofMillis(50);
 

@@ -13,7 +13,6 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings.AllowAdmin;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.testkit.Await;
@@ -27,18 +26,12 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("The admin subcommands resign, transfer and reset")
-@Execution(ExecutionMode.CONCURRENT)
 class OperatorTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final ByteArrayOutputStream messages = new ByteArrayOutputStream();

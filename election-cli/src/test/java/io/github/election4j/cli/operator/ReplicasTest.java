@@ -19,7 +19,6 @@ import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.internal.engine.ReplicaList;
 import io.github.election4j.testkit.Await;
@@ -47,17 +46,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("The election command and findLeader() against running replicas")
-@Execution(ExecutionMode.CONCURRENT)
 class ReplicasTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

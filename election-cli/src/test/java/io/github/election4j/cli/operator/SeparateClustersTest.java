@@ -14,7 +14,6 @@ import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
@@ -28,14 +27,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("election status with more than one leader")
 class SeparateClustersTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final String REASON = "Separate clusters";
 

@@ -16,7 +16,6 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.Member;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.operator.MembersEdit.Verb;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.testkit.Await;
@@ -35,7 +34,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,8 +43,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @DisplayName("election members with several groups, whose members run on separate machines")
 class SeparateMachinesTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final Member A = Member.of("a", "host-a");
   private static final Member B = Member.of("b", "host-b");

@@ -14,7 +14,6 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
@@ -33,15 +32,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("election status against real members")
-@Execution(ExecutionMode.CONCURRENT)
 class StatusSubcommandTest {
-
-  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final CommandLine commandLine =

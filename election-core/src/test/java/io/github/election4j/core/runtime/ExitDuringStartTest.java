@@ -20,14 +20,11 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("The exit of a process while one of its members starts")
 @Tag("thorough")
-@Execution(ExecutionMode.SAME_THREAD) // Many JVMs at once would starve the other tests.
 class ExitDuringStartTest {
 
   private static final int STATUS = 7;

@@ -22,14 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A run with atLeastOnceWithin, whose pool the application's shutdown hook closes")
 @Tag("thorough")
-@Execution(ExecutionMode.SAME_THREAD) // Many JVMs at once would starve the other tests.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
 class JobAtShutdownTest {
 

@@ -34,8 +34,6 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,7 +43,6 @@ class MissingClassTest {
 
   @ParameterizedTest
   @Tag("thorough")
-  @Execution(ExecutionMode.SAME_THREAD) // Each case loads the whole library again.
   @ValueSource(
       strings = {
         "schedule.TickPlanner",

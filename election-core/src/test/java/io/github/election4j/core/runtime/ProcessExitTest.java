@@ -22,14 +22,11 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("The exit of a process that has the default shutdown hook")
 @Tag("thorough")
-@Execution(ExecutionMode.SAME_THREAD) // Many JVMs at once would starve the other tests.
 class ProcessExitTest {
 
   private static final int STATUS = 7;

@@ -32,13 +32,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Logging after SIGTERM")
-@Execution(ExecutionMode.SAME_THREAD) // Many JVMs at once would starve the other tests.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
 class ShutdownLogTest {
 

@@ -28,13 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Three persistent members with TLS. Their lease outlasts a stall, so only the test moves it. */
 @DisplayName("The active/standby service in three processes")
 @Tag("thorough")
-@Execution(ExecutionMode.SAME_THREAD) // Many JVMs at once would starve the other tests.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs signals")
 class StandbyServiceProcessTest {
 
