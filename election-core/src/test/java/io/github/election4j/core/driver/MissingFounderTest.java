@@ -35,14 +35,14 @@ class MissingFounderTest {
     return Election.builder("a").members(FOUNDERS).transport(network.transport());
   }
 
-  /** Returns the number of active leaders after a and b have run for a minute. */
+  /** Returns the number of active leaders once a and b have run far beyond the contact wait. */
   private static int leadersWithoutThird(ElectionBuilder builder) {
     int minimum = BuilderAccess.plan(builder).members().minimumFounders();
     VirtualCluster cluster = VirtualCluster.of(FOUNDERS, TestPlan.local().minimumFounders(minimum));
     FOUNDERS.forEach(member -> cluster.crash(member.id()));
     cluster.member("a").restart();
     cluster.member("b").restart();
-    cluster.pass(Duration.ofMinutes(1));
+    cluster.pass(Duration.ofSeconds(10));
     return cluster.active().size();
   }
 
