@@ -17,7 +17,7 @@ import static java.util.Objects.requireNonNull;
  * <p>A member is <b>ready</b> if it is the active leader or follows a leader, with the exceptions
  * in the table. A task or job that fails or blocks does not itself change the condition. The detail
  * mentions {@linkplain TaskStatus#failing() failing} work, and {@linkplain Election#schedule
- * scheduled jobs} that are stuck.
+ * scheduled jobs} that are stuck, or that have long been waiting for a former leader's run.
  *
  * <table>
  * <caption>The conditions of a member</caption>

@@ -47,6 +47,7 @@ final class OldLeaderProcess implements AutoCloseable {
 
   /** A line of the process's output is a step and a group. */
   enum Step {
+    LISTENING,
     STARTED,
     INTERRUPTED,
     CLOSED
@@ -115,6 +116,7 @@ final class OldLeaderProcess implements AutoCloseable {
               .closeTimeout(Duration.ofSeconds(1))
               .start();
       Runtime.getRuntime().addShutdownHook(new Thread(this::shutDown));
+      print(Step.LISTENING);
     }
 
     public static void main(String[] arguments) throws IOException {

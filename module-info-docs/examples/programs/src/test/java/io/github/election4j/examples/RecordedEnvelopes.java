@@ -20,6 +20,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 
 /** Wraps a member's transport, and records the envelopes that the member sends. */
 final class RecordedEnvelopes implements TransportProvider {
@@ -28,12 +29,19 @@ final class RecordedEnvelopes implements TransportProvider {
   private static final int QUESTION = 8;
 
   private final TransportProvider provider;
+  private final UnaryOperator<Member> route;
   private final AtomicInteger sent = new AtomicInteger();
   private final AtomicInteger answers = new AtomicInteger();
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
 
   RecordedEnvelopes(TransportProvider provider) {
+    this(provider, UnaryOperator.identity());
+  }
+
+  /** {@code route} gives each peer the address at which the transport calls it. */
+  RecordedEnvelopes(TransportProvider provider, UnaryOperator<Member> route) {
     this.provider = provider;
+    this.route = route;
   }
 
   /** Counts the envelopes of all kinds. */
@@ -81,7 +89,7 @@ final class RecordedEnvelopes implements TransportProvider {
     @Override
     public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
       sent.incrementAndGet();
-      CompletableFuture<Envelope> reply = real.exchange(member, request, timeout);
+      CompletableFuture<Envelope> reply = real.exchange(route.apply(member), request, timeout);
       return request.kind() == QUESTION ? reply.whenComplete(this::onResult) : reply;
     }
 
@@ -101,7 +109,7 @@ final class RecordedEnvelopes implements TransportProvider {
     @Override
     public Reply call(Member member, Request request, Duration timeout)
         throws IOException, InterruptedException {
-      return real.call(member, request, timeout);
+      return real.call(route.apply(member), request, timeout);
     }
 
     @Override
@@ -111,7 +119,7 @@ final class RecordedEnvelopes implements TransportProvider {
 
     @Override
     public void peersChanged(Collection<Member> peers) {
-      real.peersChanged(peers);
+      real.peersChanged(peers.stream().map(route).toList());
     }
 
     @Override
