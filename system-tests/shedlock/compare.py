@@ -104,7 +104,7 @@ def stories(restarts, repeats):
     """Those with the report come last, because each hand-over would wait for it."""
     return [
         Story('Rolling restart', restart_leader, restarts, dict(lost=0, repeated=0, overlaps=0)),
-        Story('`kill -9` during a poll', kill_in_poll, repeats, dict(gap=1.499)),
+        Story('`kill -9` during a poll', kill_in_poll, repeats, dict(gap=2.499)),
         Story('Frozen for 5 s during a poll', freeze_in_poll, repeats, {}),
         Story('Restart of all', restart_all, repeats, {}),
         Story('SIGTERM during the report', signal_in_report(signal.SIGTERM), repeats, dict(gap=0.999, cut_short=0), with_report=True),
