@@ -298,10 +298,9 @@
             -->
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
-              <junit.jupiter.extensions.autodetection.include>StandardErrorFile</junit.jupiter.extensions.autodetection.include>
+              <junit.jupiter.extensions.autodetection.include>io.github.election4j.testjvm.*</junit.jupiter.extensions.autodetection.include>
               <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
               <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
-              <junit.jupiter.testclass.order.default>org.junit.jupiter.api.ClassOrderer$OrderAnnotation</junit.jupiter.testclass.order.default>
               <!-- The tests of one class run in turn, because they use the same ids and addresses. -->
               <junit.jupiter.execution.parallel.mode.default>same_thread</junit.jupiter.execution.parallel.mode.default>
               <junit.jupiter.execution.parallel.config.executor-service>WORKER_THREAD_POOL</junit.jupiter.execution.parallel.config.executor-service>
@@ -501,6 +500,8 @@
             <configuration>
               <compileSourceRoots>${project.basedir}/.mvn/test-jvm/java</compileSourceRoots>
               <testIncludes>${test.jvm.sources}</testIncludes>
+              <!-- The incremental check warns that this project has no target/classes. -->
+              <useIncrementalCompilation>false</useIncrementalCompilation>
               <outputDirectory>${test.jvm.classes}</outputDirectory>
             </configuration>
           </execution>

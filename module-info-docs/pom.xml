@@ -82,18 +82,23 @@
           <useIncrementalCompilation>false</useIncrementalCompilation>
         </configuration>
         <executions>
-          <!-- Compiles FreePorts with the tests. Their module cannot require the test kit, which has no jar before the phase "package". -->
+          <!--
+            Compiles FreePorts with the tests. Their module cannot require the test kit, which has no jar before the phase "package".
+            StandardErrorFile is compiled with them too, because these tests run without a class path.
+          -->
           <execution>
             <id>default-testCompile</id>
             <configuration>
               <compileSourceRoots>
                 <root>${basedir}/src/test/java</root>
                 <root>${basedir}/../election-api/src/test/java/io/github/election4j/testkit</root>
+                <root>${basedir}/../.mvn/test-jvm/java</root>
               </compileSourceRoots>
               <testIncludes>
                 <include>module-info.java</include>
                 <include>io/**/*.java</include>
                 <include>FreePorts.java</include>
+                <include>StandardErrorFile.java</include>
               </testIncludes>
             </configuration>
           </execution>

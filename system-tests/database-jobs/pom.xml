@@ -18,6 +18,8 @@
     <!-- The rule against dependencies is for the library. -->
     <enforcer.skip>true</enforcer.skip>
     <excluded.sources>**/*Batch*.java</excluded.sources>
+    <!-- Each test class must run alone, because it starts a database and several services, and keeps real time. -->
+    <parallel.classes>1</parallel.classes>
   </properties>
 
   <dependencyManagement>

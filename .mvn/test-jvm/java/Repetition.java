@@ -2,6 +2,8 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
+package io.github.election4j.testjvm;
+
 import org.junit.platform.launcher.LauncherInterceptor;
 
 /**

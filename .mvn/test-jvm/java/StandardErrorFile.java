@@ -2,6 +2,8 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
+package io.github.election4j.testjvm;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -36,6 +38,9 @@ public final class StandardErrorFile
   static {
     System.setErr(TO_FILE);
   }
+
+  /** JUnit finds this extension as a service. */
+  public StandardErrorFile() {}
 
   private static PrintStream open() {
     try {

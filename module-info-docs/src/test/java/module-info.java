@@ -11,4 +11,7 @@ open module io.github.election4j.docs {
   requires jdk.compiler;
   requires org.junit.jupiter.api;
   requires org.junit.jupiter.params;
+
+  provides org.junit.jupiter.api.extension.Extension with
+      io.github.election4j.testjvm.StandardErrorFile;
 }

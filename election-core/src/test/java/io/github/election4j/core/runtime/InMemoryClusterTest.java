@@ -38,13 +38,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("InMemoryCluster in a user's test")
-@Order(0) // The longest class of its module starts first, so that it does not run alone at the end.
 class InMemoryClusterTest {
 
   private static final Duration PATIENCE = Await.TIMEOUT;

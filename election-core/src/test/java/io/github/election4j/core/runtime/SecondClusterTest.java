@@ -79,6 +79,7 @@ class SecondClusterTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
+  @Tag("real-time") // The members must wait beyond the contact wait.
   @DisplayName("Two of three listed members wait for the third, and their status names it")
   void waitsForThirdMember(int groups) {
     start(groups, () -> founder("a"));
