@@ -14,7 +14,6 @@ import io.github.election4j.core.testkit.Timeline;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.internal.engine.ElectionPlan;
 import io.github.election4j.simulation.checks.Exclusivity;
-import io.github.election4j.simulation.checks.Predecessors;
 import io.github.election4j.simulation.checks.Roster;
 import io.github.election4j.simulation.checks.Services;
 import io.github.election4j.simulation.checks.Stretches;
@@ -60,14 +59,7 @@ public abstract class Cluster {
     Roster roster = new Roster(plan.cluster().members());
     List<NodeClock> clocks = clocks(plan.hardware());
     Exclusivity exclusivity = new Exclusivity(roster, timeline, clocks, exclusive);
-    world =
-        new World(
-            timeline,
-            roster,
-            exclusivity,
-            new Predecessors(),
-            new Trace(timeline, TRACE_CAPACITY),
-            CODEC);
+    world = new World(timeline, roster, exclusivity, new Trace(timeline, TRACE_CAPACITY), CODEC);
     network = new SimulatedNetwork(timeline, plan, root.split());
     messenger = new Messenger(this, root.split());
     for (int index = 0; index < plan.cluster().size(); index++) {
@@ -266,10 +258,5 @@ public abstract class Cluster {
   }
 
   public record World(
-      Timeline timeline,
-      Roster roster,
-      Exclusivity exclusivity,
-      Predecessors predecessors,
-      Trace trace,
-      WireCodec codec) {}
+      Timeline timeline, Roster roster, Exclusivity exclusivity, Trace trace, WireCodec codec) {}
 }
