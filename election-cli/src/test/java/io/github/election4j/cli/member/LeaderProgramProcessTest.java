@@ -81,7 +81,7 @@ class LeaderProgramProcessTest {
     ElectionImage.Result result = run("true", "--json");
     assertEquals(0, result.status());
     List<EventLine> events = events(result);
-    assertWording("program: exits at once", String.join("\n", result.notices()));
+    assertWording("program: exits at once", String.join("\n", noticesAfterFirstWait(result)));
     EventLine started = last(events, EventKind.PROGRAM_STARTED);
     assertTrue(Long.parseLong(started.details().get("pid")) > 0);
     assertTrue(started.toJson().contains("\"pid\":" + started.details().get("pid")));
@@ -89,6 +89,13 @@ class LeaderProgramProcessTest {
     assertEquals("0", ended.details().get("status"));
     assertEquals(started.term(), ended.term());
     assertEquals(1, events.stream().filter(line -> line.kind() == EventKind.STOPPED).count());
+  }
+
+  /** The first notice reports that the first program waits. Its time varies, so it is left out. */
+  private static List<String> noticesAfterFirstWait(ElectionImage.Result result) {
+    List<String> notices = result.notices();
+    assertTrue(notices.getFirst().matches(".* starts in \\d+ ms.*"), notices::toString);
+    return notices.subList(1, notices.size());
   }
 
   @Test
@@ -127,7 +134,7 @@ class LeaderProgramProcessTest {
         election.awaitLine(line -> line.startsWith("run "));
       }
       ElectionImage.signal("TERM", election.process().pid());
-      List<String> notices = election.awaitEnd().notices();
+      List<String> notices = noticesAfterFirstWait(election.awaitEnd());
       assertWording("program: back-off", String.join("\n", notices.subList(0, 2)));
     }
   }

@@ -30,6 +30,7 @@ final class RecordedEnvelopes implements TransportProvider {
 
   private final TransportProvider provider;
   private final UnaryOperator<Member> route;
+  private final CompletableFuture<RequestHandler> served = new CompletableFuture<>();
   private final AtomicInteger sent = new AtomicInteger();
   private final AtomicInteger answers = new AtomicInteger();
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -42,6 +43,11 @@ final class RecordedEnvelopes implements TransportProvider {
   RecordedEnvelopes(TransportProvider provider, UnaryOperator<Member> route) {
     this.provider = provider;
     this.route = route;
+  }
+
+  /** Returns the member's side of the transport. */
+  RequestHandler handler() {
+    return served.join();
   }
 
   /** Counts the envelopes of all kinds. */
@@ -103,6 +109,7 @@ final class RecordedEnvelopes implements TransportProvider {
 
     @Override
     public void serve(RequestHandler handler) {
+      served.complete(handler);
       real.serve(handler);
     }
 
