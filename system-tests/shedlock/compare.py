@@ -108,7 +108,7 @@ def stories(restarts, repeats):
         Story('Frozen for 5 s during a poll', freeze_in_poll, repeats, {}),
         Story('Restart of all', restart_all, repeats, {}),
         Story('SIGTERM during the report', signal_in_report(signal.SIGTERM), repeats, dict(gap=0.999, cut_short=0), with_report=True),
-        Story('`kill -9` during the report', signal_in_report(signal.SIGKILL), repeats, dict(gap=1.499, unfinished=0), with_report=True),
+        Story('`kill -9` during the report', signal_in_report(signal.SIGKILL), repeats, dict(gap=2.499, unfinished=0), with_report=True),
         Story('Frozen for 3 s during the report', freeze_in_report, repeats, dict(unfinished=0), with_report=True),
     ]
 

@@ -112,8 +112,9 @@ public record ElectionSettings(
    * proves that the member's process has terminated. When the voters' connections to the leader are
    * refused, the next leader can then skip the wait for the old lease, and leadership is still
    * exclusive. With the socket transport on a local network, the next leader is typically active
-   * within a tenth of a second after a {@code kill -9}. The library cannot verify this assertion.
-   * Enable the setting only if all of the following conditions hold for every member:
+   * within a tenth of a second after a {@code kill -9}, and its jobs do not wait for their old
+   * runs. The library cannot verify this assertion. Enable the setting only if all of the following
+   * conditions hold for every member:
    *
    * <ul>
    *   <li>The address belongs to the member's own host. No proxy, load balancer, port mapping, NAT
