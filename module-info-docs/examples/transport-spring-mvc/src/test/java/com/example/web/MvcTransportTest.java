@@ -62,8 +62,8 @@ class MvcTransportTest {
   @Test
   @DisplayName(
       "The replicas have a leader after a first start, a crash, a rolling restart and a scale-down"
-          + " to one, no job waits for the crashed replica, and a run finishes although all"
-          + " replicas stop")
+          + " to one, a job waits for the crashed replica only up to the limit of silence, and a"
+          + " run finishes although all replicas stop")
   void lifeOfDeployment() throws Exception {
     Files.createFile(folder.resolve("hang"));
     startMissing();
@@ -89,7 +89,7 @@ class MvcTransportTest {
     stop(ports);
     assertTrue(log().contains("> ended, valid true"), this::log);
     assertFalse(log().contains("no request has arrived"), this::log);
-    assertFalse(log().contains("'report' starts although"), this::log);
+    assertTrue(log().contains("'report' starts although"), this::log);
   }
 
   @Test
