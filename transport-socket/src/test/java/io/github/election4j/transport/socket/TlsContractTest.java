@@ -34,6 +34,8 @@ class TlsContractTest extends SocketTransportContractTest {
 
   @BeforeAll
   static void makeAuthority() throws Exception {
+    // An earlier run of this class in the same JVM has deleted its folder.
+    MADE.clear();
     authority = TestAuthority.named("ours");
     trusted = TestAuthority.trust(folder.resolve("ca.pem"), authority);
   }
