@@ -28,6 +28,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The TLS options")
@@ -188,6 +189,20 @@ class TlsOptionsTest {
     assertRefused("key as --tls-" + setting, variables, "--tls-" + setting, key);
     variables.put("ELECTION_TLS_" + setting.toUpperCase(Locale.ROOT), key);
     assertRefused("key as the variable of tls-" + setting, variables);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a URL, classpath:%s",
+    "a tilde, ~/%s",
+    "a variable, ${SECRETS}/%s",
+    "quotes, \"/%s\""
+  })
+  @DisplayName("The refusal of a long path names the mistake in it, and does not show the path")
+  void longPath(String mistake, String form) {
+    String path = form.formatted("certificates/production/election/cluster.pem");
+
+    assertRefused("long path with " + mistake, "--tls-cert", path);
   }
 
   @Test
