@@ -6,6 +6,7 @@ package io.github.election4j;
 
 import static java.util.Objects.requireNonNull;
 
+import io.github.election4j.internal.settings.Abridged;
 import io.github.election4j.wire.PlainText;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -16,7 +17,8 @@ import java.util.stream.Collectors;
 /**
  * Thrown if the configuration is invalid; nothing was started or changed. The exception lists the
  * errors that were found, each with the setting, its value and the violated rule. The message has
- * one line for each error.
+ * one line for each error. It leaves out the middle of a very long line, and the end of a very long
+ * list, but {@link #faults()} is always complete.
  *
  * @since 0.1
  */
@@ -33,8 +35,7 @@ public final class ConfigurationException extends ElectionException {
    */
   public ConfigurationException(List<Fault> faults) {
     super(
-        faults.stream()
-            .map(Fault::toString)
+        Abridged.errors(faults).stream()
             .collect(
                 Collectors.joining(
                     "\n  ",

@@ -4,8 +4,10 @@
  */
 package io.github.election4j.internal.settings;
 
+import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.Member;
 import io.github.election4j.internal.address.HostPort;
+import io.github.election4j.wire.WireLimits;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -81,6 +83,20 @@ public final class ReplicaListRules {
    */
   public static ReplicaListRules of(List<String> entries, boolean isDnsName) {
     return new ReplicaListRules(entries, isDnsName, HostLookups.SYSTEM, HostLookups::hostName);
+  }
+
+  /**
+   * Returns an error if a list has more entries than a cluster can have members. Check this before
+   * {@link #fault}, which compares all pairs of entries.
+   */
+  public static Optional<Fault> lengthFault(List<String> entries) {
+    return entries.size() <= WireLimits.MAX_MEMBERS
+        ? Optional.empty()
+        : Optional.of(
+            new Fault(
+                "replicas",
+                "a list of %d addresses".formatted(entries.size()),
+                "expected at most " + WireLimits.MAX_MEMBERS));
   }
 
   /** Whether an address is {@code localhost} or a literal loopback address, with a port. */

@@ -5,6 +5,7 @@
 package io.github.election4j.cli.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.cli.testkit.Commands;
 import java.io.ByteArrayOutputStream;
@@ -55,6 +56,14 @@ class CommandLineTest {
     assertEquals(2, Commands.run(commandLine, List.of("echo", "--loud")));
     assertEquals("", output());
     assertEquals("election echo: too loud: be; quiet (see election echo --help)\n", messages());
+  }
+
+  @Test
+  @DisplayName("A refusal repeats only the start and the end of a very long word")
+  void longWord() {
+    assertEquals(2, Commands.run(commandLine, List.of("q".repeat(100_000))));
+    assertTrue(messages().length() < 700, this::messages);
+    assertTrue(messages().endsWith("qq'; expected echo (see election --help)\n"), this::messages);
   }
 
   private String output() {

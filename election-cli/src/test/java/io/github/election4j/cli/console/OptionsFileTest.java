@@ -179,6 +179,17 @@ class OptionsFileTest {
   }
 
   /** Parses one entry with {@code continued} further lines, and counts the reads of its lines. */
+  @Test
+  @DisplayName("A key that is repeated 100,000 times is one error, which hides no other")
+  void oftenRepeated() throws Exception {
+    Arguments arguments = read("group=a\n".repeat(100_000) + "json=perhaps\n");
+
+    List<String> errors = assertThrows(UsageException.class, arguments::refuseFaults).reasons();
+
+    assertEquals(2, errors.size());
+    assertTrue(errors.getFirst().contains(":2: group is already given on line 1"));
+  }
+
   private long readsOfLines(String first, int continued) throws UsageException {
     AtomicLong reads = new AtomicLong();
     List<String> text =

@@ -1,0 +1,53 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.settings;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Shortens error messages, which would otherwise be as large as the input that they refuse. A
+ * message about input of an ordinary size stays as it is.
+ */
+public final class Abridged {
+
+  /** More than any error has by itself, so only long input can exceed it. */
+  private static final int MAX_ERROR_LENGTH = 1_000;
+
+  /** The start of an error names the setting, and the end says what was expected. */
+  private static final int KEPT_START = 200;
+
+  private static final int KEPT_END = 400;
+  private static final int MAX_TOTAL_LENGTH = 4_000;
+
+  private Abridged() {}
+
+  /** Returns {@code text}, without its middle if it is too long. */
+  public static String error(String text) {
+    if (text.length() <= MAX_ERROR_LENGTH) {
+      return text;
+    }
+    // The offsets count code points, so that no surrogate pair is split.
+    String start = text.substring(0, text.offsetByCodePoints(0, KEPT_START));
+    String end = text.substring(text.offsetByCodePoints(text.length(), -KEPT_END));
+    return start + " [...] " + end;
+  }
+
+  /** Returns the first of {@code errors}, each abridged, and then the number of the others. */
+  public static List<String> errors(List<?> errors) {
+    List<String> shown = new ArrayList<>();
+    int length = 0;
+    for (Object next : errors) {
+      String text = error(next.toString());
+      length += text.length();
+      if (length > MAX_TOTAL_LENGTH) {
+        shown.add("further errors that are not shown: " + (errors.size() - shown.size()));
+        break;
+      }
+      shown.add(text);
+    }
+    return shown;
+  }
+}
