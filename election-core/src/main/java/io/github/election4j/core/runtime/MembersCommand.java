@@ -9,12 +9,15 @@ import io.github.election4j.ElectionException;
 import io.github.election4j.Member;
 import io.github.election4j.MembershipRules;
 import io.github.election4j.NotLeaderException;
+import io.github.election4j.Role;
+import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Effect.MembersProgress;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.internal.settings.Abridged;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.List;
@@ -29,7 +32,7 @@ import java.util.stream.Collectors;
 /** {@code Election.updateMembers}: proposes a list of members, and waits until it is in force. */
 final class MembersCommand {
 
-  private final boolean replica;
+  private final GroupDriver driver;
   private final BlockingDriver blocking;
   private final PublishedView published;
   private final Function<String, Optional<String>> addressFault;
@@ -42,7 +45,7 @@ final class MembersCommand {
 
   /** {@code addressFault} is the transport's check of an address. */
   MembersCommand(Components parts, Function<String, Optional<String>> addressFault) {
-    this.replica = parts.driver().isReplica();
+    this.driver = parts.driver();
     this.blocking = parts.blocking();
     this.published = parts.view();
     this.addressFault = addressFault;
@@ -94,7 +97,7 @@ final class MembersCommand {
   }
 
   void requireNoReplica() {
-    if (replica) {
+    if (driver.isReplica()) {
       throw new ElectionException(
           "the members of replicas cannot be set, because their leader takes them from the replica"
               + " list. Start or stop processes instead");
@@ -106,8 +109,7 @@ final class MembersCommand {
     // The minimum quorum is 1 here, because the machine checks the configured one.
     List<Fault> faults = MembershipRules.faults(wanted, 1, addressFault);
     if (!faults.isEmpty()) {
-      throw new ElectionException(
-          faults.stream().map(Fault::toString).collect(Collectors.joining("; ")));
+      throw new ElectionException(String.join("; ", Abridged.errors(faults)));
     }
   }
 
@@ -174,8 +176,11 @@ final class MembersCommand {
   }
 
   private String notFinished() {
+    boolean leads = published.current().role() == Role.LEADER;
+    Optional<String> awaited = leads ? driver.changeWait() : Optional.of("the next leader");
     return "the membership change is not finished; "
         + inForce()
+        + awaited.map(what -> ". The next step waits for " + what).orElse("")
         + ". The leader continues the change, and it is safe to repeat the request";
   }
 
