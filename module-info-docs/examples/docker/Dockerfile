@@ -8,6 +8,8 @@ RUN cd /election4j && mvn -q -B -DskipTests -pl election-cli -am clean package
 
 FROM debian:stable-slim
 COPY --from=build /election4j/election-cli/target/image /opt/election
+# These caches halve the processor time of the start, and of each probe.
+COPY --from=build /election4j/election-cli/target/*.aot /opt/
 COPY report /usr/local/bin/report
 RUN install --directory --owner=1000 /var/lib/report
 USER 1000

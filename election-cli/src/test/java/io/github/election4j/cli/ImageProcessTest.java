@@ -28,6 +28,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The jlink image of the election command")
@@ -111,6 +112,41 @@ class ImageProcessTest {
       ElectionImage.Result result = command.awaitEnd();
       assertEquals(0, result.status(), result.messages()::toString);
       assertEquals(List.of(), result.messages());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "health, '', operator.aot",
+    "run, '', election.aot",
+    "health --tls-cert=cluster.pem, '', tls.aot",
+    "health, cluster.pem, tls.aot",
+    "run, cluster.pem, tls.aot"
+  })
+  @DisplayName(
+      "The launcher takes the cache for TLS if an option or the variable has a certificate")
+  void choosesCache(String words, String variable, String cache) throws Exception {
+    String flag = flag("AOTCache", words, variable);
+
+    assertTrue(flag.contains("/" + cache), flag);
+  }
+
+  @Test
+  @DisplayName("The caches hold no machine code, which would crash on an older processor")
+  void cachesNoMachineCode() throws Exception {
+    String flag = flag("AOTAdapterCaching", "health", "");
+
+    assertTrue(flag.contains("= false") && flag.contains("{jimage}"), flag);
+  }
+
+  /** Returns the JVM's line about a flag, when the launcher starts the help of a subcommand. */
+  private static String flag(String name, String words, String certificate) throws Exception {
+    ProcessBuilder builder =
+        new ProcessBuilder(ElectionImage.words(List.of((words + " --help").split(" "))));
+    builder.environment().put("ELECTION_JAVA_OPTIONS", "-XX:+PrintFlagsFinal");
+    builder.environment().put("ELECTION_TLS_CERT", certificate);
+    try (ElectionImage command = ElectionImage.start(builder.redirectErrorStream(true))) {
+      return command.awaitLine(line -> line.contains(" " + name + " "));
     }
   }
 
