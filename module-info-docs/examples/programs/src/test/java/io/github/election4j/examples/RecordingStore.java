@@ -14,6 +14,9 @@ final class RecordingStore implements Store {
   /** An entry whose request waits for the test, as each job does. */
   static final String HELD = "held";
 
+  /** The start of an entry that is reported as a line when its request runs. */
+  static final String NUMBERED = "request ";
+
   static final String FAULT = "FAULT";
 
   private final long term;
@@ -37,6 +40,9 @@ final class RecordingStore implements Store {
   public void write(String entry) throws InterruptedException {
     if (entry.isBlank()) {
       throw new IllegalArgumentException("the entry is blank");
+    }
+    if (entry.startsWith(NUMBERED)) {
+      lines.accept(entry);
     }
     use("request", entry.equals(HELD) ? gate.get() : new CountDownLatch(0));
   }

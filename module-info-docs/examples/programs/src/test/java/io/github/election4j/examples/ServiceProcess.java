@@ -6,6 +6,8 @@ package io.github.election4j.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.sun.net.httpserver.Filter;
+import com.sun.net.httpserver.HttpExchange;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.BufferedReader;
@@ -19,8 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 
-/** A process of {@link StandbyService}, at a new HTTP port. */
+/** A process of {@link StandbyService}, or of another program that takes its HTTP address. */
 final class ServiceProcess implements AutoCloseable {
 
   /** A line of the process's input. */
@@ -31,14 +34,16 @@ final class ServiceProcess implements AutoCloseable {
   }
 
   final String id;
-  final URI address = URI.create("http://" + FreePorts.nextAddress());
+  final URI address;
 
   private final Process process;
   private final Path log;
 
-  ServiceProcess(Class<?> main, String id, Map<String, String> variables, Path folder)
+  /** {@code main} is the name of a class, or the path of a source file. */
+  ServiceProcess(String main, String id, URI address, Map<String, String> variables, Path folder)
       throws IOException {
     this.id = id;
+    this.address = address;
     log = Files.createTempFile(folder, id, ".log");
     ProcessBuilder builder =
         new ProcessBuilder(
@@ -46,13 +51,17 @@ final class ServiceProcess implements AutoCloseable {
             "-XX:VMOptionsFile=../../../.mvn/quick.options",
             "-cp",
             "target/test-classes" + File.pathSeparator + System.getProperty("jdk.module.path"),
-            main.getName(),
+            main,
             address.toString());
     builder.environment().keySet().removeIf(name -> name.startsWith("ELECTION_"));
     // The class path also has the example transports.
     builder.environment().put("ELECTION_TRANSPORT", "socket");
     builder.environment().putAll(variables);
     process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+  }
+
+  static URI freeAddress() {
+    return URI.create("http://" + FreePorts.nextAddress());
   }
 
   void send(Command command) throws IOException {
@@ -68,9 +77,17 @@ final class ServiceProcess implements AutoCloseable {
     Await.until("the process has ended", () -> !process.isAlive(), this::toString);
   }
 
-  /** Counts the lines of the output that begin with {@code prefix}. */
+  /** Returns the lines of the output that begin with {@code prefix}. */
+  Stream<String> lines(String prefix) {
+    return toString().lines().filter(line -> line.startsWith(prefix));
+  }
+
   long count(String prefix) {
-    return toString().lines().filter(line -> line.startsWith(prefix)).count();
+    return lines(prefix).count();
+  }
+
+  long openStores() {
+    return count("loaded") - count("closed");
   }
 
   /** Kills the process with SIGKILL. */
@@ -89,8 +106,10 @@ final class ServiceProcess implements AutoCloseable {
     }
   }
 
-  /** The example with a {@link RecordingStore}. */
+  /** The example with a {@link RecordingStore}, which refuses a client without {@link #TOKEN}. */
   static final class Recorded {
+
+    static final String TOKEN = "Bearer secret";
 
     private static volatile CountDownLatch gate = new CountDownLatch(0);
 
@@ -99,7 +118,26 @@ final class ServiceProcess implements AutoCloseable {
     public static void main(String[] words) throws IOException, InterruptedException {
       Thread.ofPlatform().daemon().start(Recorded::readCommands);
       StandbyService.serve(
-          URI.create(words[0]), term -> new RecordingStore(term, System.out::println, () -> gate));
+          URI.create(words[0]),
+          term -> new RecordingStore(term, System.out::println, () -> gate),
+          new TokenCheck());
+    }
+
+    private static final class TokenCheck extends Filter {
+
+      @Override
+      public void doFilter(HttpExchange http, Chain chain) throws IOException {
+        if (TOKEN.equals(http.getRequestHeaders().getFirst("Authorization"))) {
+          chain.doFilter(http);
+        } else {
+          http.sendResponseHeaders(401, -1);
+        }
+      }
+
+      @Override
+      public String description() {
+        return "checks the token";
+      }
     }
 
     private static void readCommands() {

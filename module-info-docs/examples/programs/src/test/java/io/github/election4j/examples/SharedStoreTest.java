@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.testkit.Await;
 import java.io.IOException;
@@ -120,6 +121,26 @@ class SharedStoreTest {
     assertThrows(IOException.class, () -> flaky.use(1, Store::cleanUp));
     flaky.use(1, Store::cleanUp);
 
+    assertEquals(List.of("loaded 1", "closed 1"), lines);
+  }
+
+  @Test
+  @DisplayName("useIfOpen() uses only the open store of its own term, and never loads a store")
+  void ifOpen() throws Exception {
+    assertFalse(shared.useIfOpen(1, Store::cleanUp));
+    User task = new User(shared, 1);
+    task.began.join();
+
+    assertFalse(shared.useIfOpen(2, Store::cleanUp));
+    assertTrue(
+        shared.useIfOpen(
+            1,
+            store -> {
+              task.end();
+              store.cleanUp();
+            }));
+
+    assertFalse(shared.useIfOpen(1, Store::cleanUp));
     assertEquals(List.of("loaded 1", "closed 1"), lines);
   }
 
