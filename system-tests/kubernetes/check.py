@@ -19,8 +19,8 @@ COMMAND_IMAGE = 'election-cli/target/image'
 
 # Each scenario begins without pods. They run in this order, and `scaling` last: its members with disks begin at term 1.
 POD_LIST_SCENARIOS = {'bootstrap': pod_list.bootstrap, 'outage': pod_list.outage, 'requests': pod_list.requests, 'rotation': pod_list.rotation,
-                      'role': pod_list.role, 'wrong-group': pod_list.wrong_group, 'upgrade': pod_list.upgrade,
-                      'fixed-list': pod_list.fixed_list, 'java': pod_list.java, 'comparison': comparison}
+                      'role': pod_list.role, 'wrong-group': pod_list.wrong_group, 'wrong-secret': pod_list.wrong_secret,
+                      'upgrade': pod_list.upgrade, 'fixed-list': pod_list.fixed_list, 'java': pod_list.java, 'comparison': comparison}
 COMMON_SCENARIOS = {'broken-image': Steps.broken_image, 'crash-loop': Steps.crash_loop, 'first-release': Steps.first_release,
                     'grace': Steps.grace, 'nodes': Steps.nodes, 'spring': Steps.spring,
                     'persistent-spring': Steps.persistent_spring, 'scaling': Steps.scaling}

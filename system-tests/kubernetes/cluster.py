@@ -61,6 +61,13 @@ class Cluster:
         self.api.kubectl('delete', 'secrets', '--all')
         self.api.shell(manual.secret_commands().splitlines()[-1])
 
+    def update_secret(self, commands):
+        """Stores the file `next.pem`, which the commands write, in the Secret, and lets it reach the running pods."""
+        self.api.shell(f'{commands}\nkubectl create secret generic report-tls --from-file=cluster.pem=next.pem --dry-run=client --output=json'
+                       ' | kubectl replace --filename=-')
+        for pod in self.kubelet.running():
+            pod.update_secrets()
+
     def apply(self):
         """Without a staleness, the manifest is applied as it is."""
         manifest = self.manifest().read_text()

@@ -17,6 +17,7 @@ PERSISTENT_MANIFEST = MANIFEST.with_name('persistent-command.yaml')
 PERSISTENT_SPRING_MANIFEST = MANIFEST.with_name('persistent-spring.yaml')
 
 GUIDE = 'guide/kubernetes.md'
+TLS_GUIDE = 'guide/tls.md'
 REFERENCE = 'reference/kubernetes-manifests.md'
 
 

@@ -159,6 +159,25 @@ def wrong_group(steps):
     steps.report('the certificate of another group', began, f'{explained} of 3 logs name both groups', explained == 3)
 
 
+def wrong_secret(steps):
+    """The Secret of a running cluster gets wrong files, and then the renewal of the TLS guide."""
+    cluster = steps.cluster
+    steps.take(cluster.apply)
+    pods = cluster.kubelet.running()
+    for name, commands in [('another group', manual.block(manual.TLS_GUIDE, '-newkey').replace('cluster.pem', 'next.pem')),
+                           ('a damaged file', 'head -c 900 cluster.pem > next.pem')]:
+        began = time.time()
+        cluster.update_secret(commands)
+        live, ready = (sum(pod.passes_now(probe) for pod in pods) for probe in ('livenessProbe', 'readinessProbe'))
+        gaps = cluster.activity.gaps(began)
+        # The readiness probe reads the new file, so its failure shows that the update has arrived.
+        steps.report(f'a Secret with {name}', began, f'{live} of 3 pods are live, and {ready} ready; gaps {listed(gaps)}',
+                     live == 3 and ready == 0 and cluster.activity.current() and not gaps)
+    renewal = manual.block(manual.TLS_GUIDE, 'renewed.pem') + 'mv renewed.pem next.pem'
+    steps.orderly('renew the certificate', lambda: cluster.update_secret(renewal))
+    steps.within(COMMAND_CRASH_GAP_SECONDS, 'renewed: kill the leader', lambda: cluster.kill(1))
+
+
 def upgrade(steps):
     """The cluster keeps the manifests of the latest release, and later follows "Switch TLS on" of the TLS guide."""
     cluster = steps.cluster
