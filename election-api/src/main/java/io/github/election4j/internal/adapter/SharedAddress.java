@@ -112,8 +112,7 @@ final class SharedAddress {
         Thread.currentThread().interrupt();
       }
       throw new IOException(
-          "transport '%s' cannot serve %s: %s. Check that the address is this member's, and is free"
-              .formatted(key.transport, key.address, failure),
+          "transport '%s' cannot serve %s: %s".formatted(key.transport, key.address, failure),
           failure);
     } finally {
       if (server.isEmpty()) {

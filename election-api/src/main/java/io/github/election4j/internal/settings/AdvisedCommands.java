@@ -5,9 +5,12 @@
 package io.github.election4j.internal.settings;
 
 import io.github.election4j.Member;
+import io.github.election4j.internal.engine.ElectionPlan;
+import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PlainText;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,20 +21,18 @@ import java.util.stream.Collectors;
  * advise. An operator copies such a command, and an omitted option can do harm without an error:
  * without {@code --priority}, {@code members add} gives a new witness priority 1, and without
  * {@code --group} it changes the group {@code default}.
+ *
+ * @param group empty only for {@link #ofManyGroups}, because no group has an empty name
+ * @param transport the value of {@code --transport}; empty for sockets
  */
-public record AdvisedCommands(String group) {
-
-  /**
-   * The commands for a line that stands for several groups. Such a line may stand only for groups
-   * whose texts with these commands are equal, or the command would give them another group's role.
-   * No group has an empty name.
-   */
-  public static final AdvisedCommands MANY_GROUPS = new AdvisedCommands("");
+public record AdvisedCommands(String group, Optional<String> transport) {
 
   /**
    * The leader can change before the operator runs a command, so the operator fills in the leader.
    */
   private static final String LEADER = " --member LEADER=HOST:PORT";
+
+  private static final String GROUPS_OPTION = " --groups FILE";
 
   private static final String NOTE_FOR_MANY =
       " (list only the affected groups in FILE; their priorities are spread again, so repeat any"
@@ -47,10 +48,37 @@ public record AdvisedCommands(String group) {
               + " --observer)?)(?: --group \\S+)?"
               + LEADER);
 
+  /** Creates the commands for a group that uses sockets. */
+  public AdvisedCommands(String group) {
+    this(group, Optional.empty());
+  }
+
+  /** Apart from sockets, the operator's commands can use only a {@link ByteTransport}. */
+  public static AdvisedCommands of(ElectionPlan plan) {
+    return new AdvisedCommands(
+        plan.group(),
+        plan.plugins().transport() instanceof ByteTransport custom
+            ? Optional.of(custom.name())
+            : Optional.empty());
+  }
+
+  /**
+   * Returns the commands for a line that stands for several groups. Such a line may stand only for
+   * groups whose texts with these commands are equal, or the command would give them another
+   * group's role.
+   */
+  public AdvisedCommands ofManyGroups() {
+    return new AdvisedCommands("", transport);
+  }
+
+  public boolean isOfManyGroups() {
+    return group.isEmpty();
+  }
+
   /**
    * Returns the {@code text} of {@code group} for a line that stands for several groups. Only the
    * options of its commands change, and no sentence. This method is for text that arrives complete,
-   * as a member's diagnosis does; other code builds its text with {@link #MANY_GROUPS}.
+   * as a member's diagnosis does; other code builds its text with {@link #ofManyGroups}.
    *
    * @param alike whether the texts of all those groups have equal {@link #changesIn changes}. If
    *     not, a command for all groups would give some of them another group's role or address
@@ -61,7 +89,7 @@ public record AdvisedCommands(String group) {
       return text;
     }
     return alike
-        ? command.replaceAll("$1$2" + MANY_GROUPS.groupOption() + LEADER) + NOTE_FOR_MANY
+        ? command.replaceAll("$1$2" + GROUPS_OPTION + LEADER) + NOTE_FOR_MANY
         : text
             + " (this repairs only group '%s'; each group needs its own command)".formatted(group);
   }
@@ -102,7 +130,7 @@ public record AdvisedCommands(String group) {
    * above 0 is left out, because it is normally the member's rank in one group.
    */
   public Member stored(Member member) {
-    return group.isEmpty() ? member.withPriority(Math.min(member.priority(), 1)) : member;
+    return isOfManyGroups() ? member.withPriority(Math.min(member.priority(), 1)) : member;
   }
 
   public String replace(Member member) {
@@ -122,11 +150,16 @@ public record AdvisedCommands(String group) {
         + words
         + groupOption()
         + LEADER
-        + (group.isEmpty() ? NOTE_FOR_MANY : "");
+        + transportOption()
+        + (isOfManyGroups() ? NOTE_FOR_MANY : "");
   }
 
   public String groupOption() {
-    return group.isEmpty() ? " --groups FILE" : group.equals("default") ? "" : " --group " + group;
+    return isOfManyGroups() ? GROUPS_OPTION : group.equals("default") ? "" : " --group " + group;
+  }
+
+  public String transportOption() {
+    return transport.map(name -> " --transport " + PlainText.argument(name)).orElse("");
   }
 
   private static String role(Member member) {

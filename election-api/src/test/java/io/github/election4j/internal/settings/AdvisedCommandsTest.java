@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.github.election4j.Member;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,7 @@ class AdvisedCommandsTest {
   @Test
   @DisplayName("One group's command becomes the command that is built for many groups")
   void forManyGroups() {
-    AdvisedCommands many = AdvisedCommands.MANY_GROUPS;
+    AdvisedCommands many = plain.ofManyGroups();
     Member v6 = Member.of("w", "[::1]:1").withPriority(10);
     for (AdvisedCommands one : List.of(plain, orders)) {
       for (Member member : List.of(W, v6, v6.asObserver(), W.withPriority(0).asObserver())) {
@@ -80,9 +81,18 @@ class AdvisedCommandsTest {
     String plainText = "It is not a voter; see election members list --group orders";
 
     assertEquals(
-        two.formatted(move, AdvisedCommands.MANY_GROUPS.add(W)),
+        two.formatted(move, plain.ofManyGroups().add(W)),
         forAlike(two.formatted(orders.move(W), orders.add(W))));
     assertEquals(plainText, forAlike(plainText));
+  }
+
+  @Test
+  @DisplayName("A command names a custom transport, for one group and for many")
+  void customTransport() {
+    AdvisedCommands broker = new AdvisedCommands("orders", Optional.of("mqtt"));
+
+    assertEquals(orders.move(W) + " --transport mqtt", broker.move(W));
+    assertEquals(broker.ofManyGroups().add(W), forAlike(broker.add(W)));
   }
 
   private static String forAlike(String text) {
@@ -115,7 +125,7 @@ class AdvisedCommandsTest {
   @Test
   @DisplayName("A command for many groups names --groups, and says that it spreads the priorities")
   void manyGroups() {
-    AdvisedCommands many = AdvisedCommands.MANY_GROUPS;
+    AdvisedCommands many = plain.ofManyGroups();
     String rest =
         " --groups FILE"
             + LEADER

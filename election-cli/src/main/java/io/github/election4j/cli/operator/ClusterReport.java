@@ -50,8 +50,8 @@ record ClusterReport(
   /** An era is a range of 2^40 terms, and only a recovery begins a new era. */
   private static final int ERA_BITS = 40;
 
-  ClusterReport(String group, List<MemberAnswer> answers) {
-    this(new AdvisedCommands(group), answers, Map.of(), Optional.empty());
+  ClusterReport(AdvisedCommands commands, List<MemberAnswer> answers) {
+    this(commands, answers, Map.of(), Optional.empty());
   }
 
   ClusterReport withPodNames(Map<String, String> names) {
@@ -59,7 +59,7 @@ record ClusterReport(
   }
 
   ClusterReport forManyGroups() {
-    return new ClusterReport(AdvisedCommands.MANY_GROUPS, answers, podNames, splitBrain);
+    return new ClusterReport(commands.ofManyGroups(), answers, podNames, splitBrain);
   }
 
   /** Sends one or more requests to a member, and returns the result. */
@@ -100,7 +100,7 @@ record ClusterReport(
     ThreadFactory threads = Thread.ofPlatform().daemon().name("query-", 0).factory();
     try (ExecutorService pool = Executors.newThreadPerTaskExecutor(threads)) {
       return new ClusterReport(
-          client.group(), pool.invokeAll(calls).stream().map(Future::resultNow).toList());
+          client.commands(), pool.invokeAll(calls).stream().map(Future::resultNow).toList());
     }
   }
 
@@ -162,7 +162,7 @@ record ClusterReport(
       found.keySet().removeAll(answers.keySet());
       next = List.copyOf(found.values());
     }
-    return new ClusterReport(client.group(), List.copyOf(answers.values()));
+    return new ClusterReport(client.commands(), List.copyOf(answers.values()));
   }
 
   /**

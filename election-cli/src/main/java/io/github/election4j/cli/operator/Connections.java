@@ -39,6 +39,11 @@ final class Connections {
     this.tls = tls;
   }
 
+  /** Returns the name of the custom transport, or empty for sockets. */
+  Optional<String> customName() {
+    return custom.map(ByteTransport::name);
+  }
+
   Reply ask(Member member, String group, Request request, Duration timeout)
       throws IOException, InterruptedException {
     return custom.isPresent()

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.internal.report.MemberReport;
 import io.github.election4j.internal.report.StatusFlag;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.ControlReply.PeersReply;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.MemberRole;
@@ -35,7 +36,7 @@ class ClusterReportTest {
   void findsTheLeader() {
     ClusterReport report =
         new ClusterReport(
-            "default",
+            new AdvisedCommands("default"),
             List.of(
                 Answers.leader("a", 4), Answers.follower("b", 4, "a"), Answers.unreachable("c")));
     assertEquals(Optional.of("a"), leaderOf(report));
@@ -46,7 +47,9 @@ class ClusterReportTest {
   @DisplayName("election status --json prints the leader, the term and the state of each member")
   void writesJson() {
     ClusterReport report =
-        new ClusterReport("default", List.of(Answers.leader("a", 4), Answers.unreachable("c")));
+        new ClusterReport(
+            new AdvisedCommands("default"),
+            List.of(Answers.leader("a", 4), Answers.unreachable("c")));
     assertEquals(
         "{\"leader\":null,\"members\":["
             + "{\"id\":\"a\",\"address\":\"h:a\",\"reachable\":true,\"role\":\"leader\",\"active\":true,\"term\":4,"
@@ -55,7 +58,8 @@ class ClusterReportTest {
         report.toJson());
     ClusterReport agreed =
         new ClusterReport(
-            "default", List.of(Answers.leader("a", 4), Answers.follower("b", 4, "a")));
+            new AdvisedCommands("default"),
+            List.of(Answers.leader("a", 4), Answers.follower("b", 4, "a")));
     assertEquals("{\"leader\":\"a\",\"term\":4,", agreed.toJson().substring(0, 23));
   }
 
@@ -66,7 +70,7 @@ class ClusterReportTest {
   void wantsAMajority() {
     ClusterReport report =
         new ClusterReport(
-            "default",
+            new AdvisedCommands("default"),
             List.of(
                 Answers.leader("a", 4),
                 Answers.follower("b", 3, "a"),
@@ -82,7 +86,8 @@ class ClusterReportTest {
   void countsVoters() {
     ClusterReport report =
         new ClusterReport(
-            "default", List.of(Answers.leader("a", 4), Answers.follower("x", 4, "a")));
+            new AdvisedCommands("default"),
+            List.of(Answers.leader("a", 4), Answers.follower("x", 4, "a")));
     assertEquals(Optional.empty(), leaderOf(report));
   }
 
@@ -93,7 +98,7 @@ class ClusterReportTest {
   void wantsAnActiveLeader() {
     ClusterReport report =
         new ClusterReport(
-            "default",
+            new AdvisedCommands("default"),
             List.of(
                 Answers.follower("a", 4, "a"),
                 Answers.follower("b", 4, "a"),
@@ -127,7 +132,8 @@ class ClusterReportTest {
                     Map.of("not-eligible-application", 1L)));
     ClusterReport report =
         new ClusterReport(
-            "default", List.of(leader, Answers.answer("b", MemberRole.FOLLOWER, 4, "a", 0)));
+            new AdvisedCommands("default"),
+            List.of(leader, Answers.answer("b", MemberRole.FOLLOWER, 4, "a", 0)));
     assertEquals(Optional.empty(), leaderOf(report));
     assertWording("status: a hand-over", report.toText());
   }
@@ -138,7 +144,9 @@ class ClusterReportTest {
           + " advice only once")
   void noneReachable() {
     ClusterReport report =
-        new ClusterReport("default", List.of(Answers.unreachable("a"), Answers.unreachable("c")));
+        new ClusterReport(
+            new AdvisedCommands("default"),
+            List.of(Answers.unreachable("a"), Answers.unreachable("c")));
     assertWording("status: none reachable", remarks(report));
   }
 
@@ -149,7 +157,7 @@ class ClusterReportTest {
   void takesTheLaterTerm() {
     ClusterReport report =
         new ClusterReport(
-            "default",
+            new AdvisedCommands("default"),
             List.of(
                 Answers.leader("a", 4),
                 Answers.follower("b", 4, "a"),
@@ -164,7 +172,7 @@ class ClusterReportTest {
     MemberAnswer sole =
         Answers.answer("a", MemberRole.LEADER, 4, "a", WireLimits.MAX_PROMISE_NANOS);
     String row =
-        new ClusterReport("default", List.of(sole))
+        new ClusterReport(new AdvisedCommands("default"), List.of(sole))
             .toText()
             .lines()
             .skip(1)
@@ -194,12 +202,13 @@ class ClusterReportTest {
                 Map.of("refused-other-disk", 4L, "requests-refused", 5L, "refused-no-member", 0L)));
     ClusterReport wiped =
         new ClusterReport(
-            "default",
+            new AdvisedCommands("default"),
             List.of(claim, Answers.follower("b", 4, "a"), Answers.follower("c", 4, "a")));
     assertEquals(Optional.of("a"), leaderOf(wiped));
     assertWording("status: a wiped disk", remarks(wiped));
     ClusterReport less =
-        new ClusterReport("default", List.of(claim, Answers.follower("b", 4, "a")));
+        new ClusterReport(
+            new AdvisedCommands("default"), List.of(claim, Answers.follower("b", 4, "a")));
     assertEquals(Optional.empty(), leaderOf(less));
   }
 
@@ -227,7 +236,7 @@ class ClusterReportTest {
   void showsTimes() {
     ClusterReport report =
         new ClusterReport(
-            "default",
+            new AdvisedCommands("default"),
             List.of(
                 withTimes(Answers.leader("a", 4), 600_000),
                 withTimes(Answers.follower("b", 4, "a"), 150_000),
@@ -253,7 +262,8 @@ class ClusterReportTest {
   void unknownCaution() {
     PeersReply peers = new PeersReply("b", Optional.empty(), List.of(), Map.of("caution-new", 1L));
     ClusterReport report =
-        new ClusterReport("default", List.of(Answers.follower("b", 4, "a").with(peers)));
+        new ClusterReport(
+            new AdvisedCommands("default"), List.of(Answers.follower("b", 4, "a").with(peers)));
 
     assertWording("status: an unknown caution", VoterCheck.cautionLines(report.memberCautions()));
   }
@@ -265,7 +275,8 @@ class ClusterReportTest {
     Map<String, Long> counters = Map.of("not-eligible-task-hangs", 1L);
     PeersReply peers = new PeersReply("b", Optional.empty(), List.of(), counters);
     ClusterReport report =
-        new ClusterReport("default", List.of(Answers.leader("a", 4), b.with(peers)));
+        new ClusterReport(
+            new AdvisedCommands("default"), List.of(Answers.leader("a", 4), b.with(peers)));
 
     assertWording("status: not eligible", report.toText());
     assertTrue(report.toJson().contains("\"notEligible\":[\"task-hangs\"]"), report::toJson);
@@ -277,7 +288,8 @@ class ClusterReportTest {
     MemberAnswer wiped = Answers.answer("c", MemberRole.OBSERVER, 4, "a", 0);
     ClusterReport report =
         new ClusterReport(
-            "default", List.of(Answers.leader("a", 4), Answers.follower("b", 4, "a"), wiped));
+            new AdvisedCommands("default"),
+            List.of(Answers.leader("a", 4), Answers.follower("b", 4, "a"), wiped));
     assertEquals(Set.of("a", "b"), report.leader().orElseThrow().agreeing());
   }
 }

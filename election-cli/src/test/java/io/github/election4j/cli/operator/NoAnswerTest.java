@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.spi.ForeignPeerException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -74,6 +75,52 @@ class NoAnswerTest {
             Duration.ofSeconds(1));
     assertWording(
         "no answer: no address", MemberAnswer.query(Member.of("b", ""), client).describeRole());
+  }
+
+  @ParameterizedTest
+  @MethodSource("failures")
+  @DisplayName("A custom transport's error gets advice only if a member has answered")
+  void customTransport(IOException failure, String entry) {
+    Connections broker = new Connections(Optional.of(new Broker()), Optional.empty());
+    try (Client client = new Client(List.of(), Optional.empty(), "g", broker, Duration.ZERO)) {
+      Client.NoAnswer explained = client.explain(failure);
+
+      assertEquals(failure.getMessage(), explained.reason());
+      assertEquals(entry.startsWith("other"), explained.remedy().isPresent());
+    }
+  }
+
+  private static final class Broker implements ByteTransport {
+
+    @Override
+    public String name() {
+      return "broker";
+    }
+
+    @Override
+    public byte[] call(String address, byte[] request, Duration timeout) throws IOException {
+      throw new ConnectException("Connection refused");
+    }
+
+    @Override
+    public AutoCloseable serve(String address, Handler handler) throws IOException {
+      throw new ConnectException("Connection refused");
+    }
+  }
+
+  @Test
+  @DisplayName("The commands that a report advises name the custom transport")
+  void advisedTransport() throws InterruptedException {
+    Connections broker = new Connections(Optional.of(new Broker()), Optional.empty());
+    Member a = Member.of("a", "gateway-a");
+    try (Client client =
+        new Client(List.of(a), Optional.empty(), "g", broker, Duration.ofMinutes(1))) {
+      ClusterReport report = client.queryAll();
+
+      assertEquals(List.of("member 'a': Connection refused"), report.unreachable());
+      assertTrue(report.commands().add(a).endsWith(" --transport broker"));
+      assertTrue(report.forManyGroups().commands().add(a).contains(" --transport broker "));
+    }
   }
 
   @Test

@@ -62,7 +62,9 @@ class VoterCheckTest {
 
   private static String missing(MemberAnswer... answers) {
     return String.join(
-        "|", VoterCheck.missing(new ClusterReport("default", List.of(answers)), List.of()));
+        "|",
+        VoterCheck.missing(
+            new ClusterReport(new AdvisedCommands("default"), List.of(answers)), List.of()));
   }
 
   /**
@@ -113,7 +115,9 @@ class VoterCheckTest {
     assertWording(
         "--all: old copy",
         String.join(
-            "|", VoterCheck.missing(new ClusterReport("orders", List.of(answers)), List.of())));
+            "|",
+            VoterCheck.missing(
+                new ClusterReport(new AdvisedCommands("orders"), List.of(answers)), List.of())));
   }
 
   private static MemberAnswer withRestartOfC(MemberAnswer answer, long number) {
@@ -189,7 +193,8 @@ class VoterCheckTest {
   void needsGivenMembers() {
     MemberAnswer[] two = cluster("a b");
     for (MemberAnswer removed : List.of(c, Answers.unreachable("c"))) {
-      ClusterReport report = new ClusterReport("default", List.of(two[0], two[1], removed));
+      ClusterReport report =
+          new ClusterReport(new AdvisedCommands("default"), List.of(two[0], two[1], removed));
       assertWording(
           "--all: not a member",
           String.join("|", VoterCheck.missing(report, List.of(a.member(), removed.member()))));
@@ -209,7 +214,9 @@ class VoterCheckTest {
 
   private static String cautions(String members) {
     return String.join(
-        "|", VoterCheck.cautions(new ClusterReport("default", List.of(cluster(members)))));
+        "|",
+        VoterCheck.cautions(
+            new ClusterReport(new AdvisedCommands("default"), List.of(cluster(members)))));
   }
 
   @Test
@@ -300,7 +307,9 @@ class VoterCheckTest {
         MemberAnswer.unreachable(
             Member.of("d", "h:d"), new Client.NoAnswer("connection refused", Optional.empty()));
     ClusterReport report =
-        new ClusterReport("default", List.of(flagged(a, StatusFlag.WORK_FAILING), b, c, gone));
+        new ClusterReport(
+            new AdvisedCommands("default"),
+            List.of(flagged(a, StatusFlag.WORK_FAILING), b, c, gone));
 
     assertEquals(List.of(), VoterCheck.missing(report, List.of()));
     assertTrue(report.toText().contains("a: a task or job is failing or stuck"), report::toText);

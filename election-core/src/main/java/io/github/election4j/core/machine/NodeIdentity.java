@@ -5,6 +5,7 @@
 package io.github.election4j.core.machine;
 
 import io.github.election4j.Member;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.VoteRecord;
 import java.util.Optional;
 
@@ -13,8 +14,8 @@ import java.util.Optional;
  * incarnationHint} and {@code identityHint}. A node with a record keeps the stored identity.
  *
  * @param identityHint a random number, which also chooses the step of {@link #incarnationAfter}
- * @param group the group that appears in the {@code election members} commands of warnings. Those
- *     commands do not apply to replicas, so a replica always has the value "default"
+ * @param commands builds the {@code election members} commands of warnings. Those commands do not
+ *     apply to replicas, so a replica always has the commands of the default group
  * @param storage the name that warnings use for the location of the vote record, such as "state
  *     directory"
  * @param replica whether this member is a replica (design, section 8)
@@ -22,7 +23,7 @@ import java.util.Optional;
  */
 public record NodeIdentity(
     Member self,
-    String group,
+    AdvisedCommands commands,
     long incarnationHint,
     long identityHint,
     String storage,
@@ -42,8 +43,10 @@ public record NodeIdentity(
    */
   private static final long MIN_STEP = 1L << 14;
 
+  private static final AdvisedCommands DEFAULT_COMMANDS = new AdvisedCommands("default");
+
   public NodeIdentity(Member self, long incarnationHint, long identityHint) {
-    this(self, "default", incarnationHint, identityHint, "state directory", false, false);
+    this(self, DEFAULT_COMMANDS, incarnationHint, identityHint, "state directory", false, false);
   }
 
   /**
@@ -70,13 +73,14 @@ public record NodeIdentity(
         record.identity());
   }
 
-  public NodeIdentity withNames(String ofGroup, String ofStorage) {
+  public NodeIdentity withNames(AdvisedCommands ofGroup, String ofStorage) {
     return new NodeIdentity(
         self, ofGroup, incarnationHint, identityHint, ofStorage, replica, firstTermFromClock);
   }
 
   public NodeIdentity withFirstTermFromClock(boolean enabled) {
-    return new NodeIdentity(self, group, incarnationHint, identityHint, storage, replica, enabled);
+    return new NodeIdentity(
+        self, commands, incarnationHint, identityHint, storage, replica, enabled);
   }
 
   /**
@@ -87,7 +91,8 @@ public record NodeIdentity(
    */
   public static NodeIdentity ofReplica(Member self, long wallMillis, long secret) {
     long incarnation = Math.clamp(wallMillis, 1, MAX_CLOCK_INCARNATION);
-    return new NodeIdentity(self, "default", incarnation, identityOf(secret), "memory", true, true);
+    return new NodeIdentity(
+        self, DEFAULT_COMMANDS, incarnation, identityOf(secret), "memory", true, true);
   }
 
   /**

@@ -56,7 +56,7 @@ final class HealthCheck {
   HealthCheck(
       Supplier<Member> self,
       long identity,
-      String group,
+      AdvisedCommands commands,
       MachineSettings settings,
       Clock clock,
       PeerStatsTable peers,
@@ -64,7 +64,7 @@ final class HealthCheck {
     this.self = self;
     this.identity = identity;
     this.settings = settings;
-    this.commands = new AdvisedCommands(group);
+    this.commands = commands;
     this.clock = clock;
     this.peers = peers;
     this.leaderSilence = leaderSilence;

@@ -71,8 +71,10 @@ class RepeatFilterTest {
   @DisplayName("The count of other groups advises the command for many groups, without a rank")
   void commandForManyGroups() {
     Member d = Member.of("d", "h:1");
-    assertEquals("Run: " + AdvisedCommands.MANY_GROUPS.add(d), adviceOfCount(2, 3, 1));
-    assertEquals("Run: " + AdvisedCommands.MANY_GROUPS.add(d.withPriority(0)), adviceOfCount(0, 0));
+    assertEquals("Run: " + new AdvisedCommands("g").ofManyGroups().add(d), adviceOfCount(2, 3, 1));
+    assertEquals(
+        "Run: " + new AdvisedCommands("g").ofManyGroups().add(d.withPriority(0)),
+        adviceOfCount(0, 0));
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.ManualPlatform;
 import io.github.election4j.core.testkit.TestSettings;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.ConfigurationId;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ class EligibilityReportTest {
       new HealthCheck(
           () -> A,
           77,
-          "default",
+          new AdvisedCommands("default"),
           TestSettings.machine(TestSettings.LOCAL),
           clock,
           new PeerStatsTable(),

@@ -17,6 +17,7 @@ import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.ManualPlatform;
 import io.github.election4j.core.testkit.TestSettings;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.Configuration;
 import java.util.List;
 import java.util.Optional;
@@ -103,7 +104,7 @@ class HealthCheckTest {
     return new HealthCheck(
         () -> Member.of(id, "place-" + id),
         1,
-        "default",
+        new AdvisedCommands("default"),
         TestSettings.machine(TestSettings.LOCAL),
         clock,
         new PeerStatsTable(),

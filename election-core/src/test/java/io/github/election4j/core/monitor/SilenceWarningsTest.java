@@ -19,6 +19,7 @@ import io.github.election4j.core.machine.SlowRestart;
 import io.github.election4j.core.platform.ManualPlatform;
 import io.github.election4j.core.replicas.explain.Caution;
 import io.github.election4j.core.testkit.TestSettings;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerReply.HeartbeatReply;
@@ -59,7 +60,7 @@ class SilenceWarningsTest {
       new HealthCheck(
           () -> SELF,
           77,
-          "default",
+          new AdvisedCommands("default"),
           TestSettings.machine(TestSettings.LOCAL),
           clock,
           peers,

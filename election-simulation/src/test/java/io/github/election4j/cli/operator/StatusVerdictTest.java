@@ -16,6 +16,7 @@ import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.runtime.StatusQueries;
 import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.internal.report.StatusFlag;
+import io.github.election4j.internal.settings.AdvisedCommands;
 import io.github.election4j.wire.VoteRecord;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -243,7 +244,7 @@ class StatusVerdictTest {
      * Every story has three voters and two members that may lead, so nothing warrants a caution.
      */
     private boolean passesCheck(List<MemberAnswer> answers) {
-      ClusterReport report = new ClusterReport("default", answers);
+      ClusterReport report = new ClusterReport(new AdvisedCommands("default"), answers);
       assertEquals(List.of(), VoterCheck.cautions(report));
       return VoterCheck.missing(report, members).isEmpty();
     }
