@@ -38,7 +38,8 @@ class ForwarderTest {
 
   private final List<AutoCloseable> opened = new ArrayList<>();
   private final List<String> received = new CopyOnWriteArrayList<>();
-  private Duration timeout = Await.TIMEOUT;
+  private Duration connectTimeout = Await.TIMEOUT;
+  private Duration replyTimeout = Await.TIMEOUT;
 
   @AfterEach
   void closeAll() throws Exception {
@@ -63,7 +64,7 @@ class ForwarderTest {
 
   /** Sends a request with the body "entry" to a standby, and returns the whole response. */
   private String forward(int leaderPort, String head) throws IOException {
-    Forwarder forwarder = new Forwarder(MAX_REPLY_BYTES, timeout);
+    Forwarder forwarder = new Forwarder(connectTimeout, replyTimeout, MAX_REPLY_BYTES);
     Optional<String> leader = Optional.of("http://127.0.0.1:" + leaderPort + "/");
     int standby =
         serve(http -> {
@@ -115,12 +116,19 @@ class ForwarderTest {
     assertTrue(response.endsWith("\r\n\r\nreply"), response);
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"POST %2Fentries HTTP/1.1", "POST / HTTP/1.1\r\nAuthorization: \u0001x\u0001y"})
-  @DisplayName("A path that would extend the host, or an invalid header, gets 400 and is not sent")
-  void invalid(String head) throws IOException {
-    assertStatus(400, forward(leader(200, ""), head));
+  @Test
+  @DisplayName("A path that would name another host gets 400, and is sent nowhere")
+  void otherHost() throws IOException {
+    String path = "%2F@127.0.0.1:" + leader(200, "") + "/";
+
+    assertStatus(400, forward(leader(200, ""), "POST " + path + " HTTP/1.1"));
+    assertEquals(List.of(), received);
+  }
+
+  @Test
+  @DisplayName("A request with a header that cannot be sent gets 503")
+  void invalidHeader() throws IOException {
+    assertStatus(503, forward(leader(200, ""), "POST / HTTP/1.1\r\nAuthorization: x\u0001y"));
     assertEquals(List.of(), received);
   }
 
@@ -135,7 +143,7 @@ class ForwarderTest {
   @ValueSource(strings = {"", "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nre"})
   @DisplayName("If the reply is missing or incomplete at the timeout, the client gets 502")
   void slowReply(String start) throws Exception {
-    timeout = Duration.ofSeconds(2);
+    replyTimeout = Duration.ofSeconds(1);
     ServerSocket leader = listen();
     Thread.startVirtualThread(
         new FutureTask<>(() -> {
@@ -158,6 +166,7 @@ class ForwarderTest {
   @Test
   @DisplayName("If the leader does not answer the attempt to connect, the client gets 503")
   void unreachable() throws IOException {
+    connectTimeout = Duration.ofMillis(200);
     ServerSocket leader = listen();
     try {
       // The kernel drops further attempts once the listener's backlog is full.

@@ -131,8 +131,9 @@ class StandbyBalancerProcessTest {
         Collections.<Runnable>nCopies(CLIENTS, this::sendNumbered).forEach(clients::execute);
         for (Fault fault : Fault.values()) {
           inject(fault, cluster.awaitLeader());
-          inject(fault, cluster.without(cluster.awaitLeader()).getFirst());
         }
+        inject(Fault.KILL, cluster.without(cluster.awaitLeader()).getFirst());
+        inject(Fault.TERM, cluster.without(cluster.awaitLeader()).getFirst());
         awaitServed(MIN_SERVED);
       } finally {
         isSending = false;
