@@ -5,6 +5,7 @@
 package io.github.election4j.spring;
 
 import io.github.election4j.Schedule;
+import io.github.election4j.internal.settings.Abridged;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -146,7 +147,8 @@ record ScheduleAttributes(
       return text.isEmpty() ? Optional.empty() : Optional.of(parser.apply(text));
     } catch (IllegalArgumentException invalid) {
       throw new IllegalArgumentException(
-          "%s is '%s': %s".formatted(attribute, text, invalid.getMessage()), invalid);
+          Abridged.error("%s is '%s': %s".formatted(attribute, text, invalid.getMessage())),
+          invalid);
     }
   }
 }

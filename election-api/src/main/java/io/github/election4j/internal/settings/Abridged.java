@@ -7,13 +7,10 @@ package io.github.election4j.internal.settings;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Shortens error messages, which would otherwise be as large as the input that they refuse. A
- * message about input of an ordinary size stays as it is.
- */
+/** Shortens error messages, which would otherwise be as large as the input that they refuse. */
 public final class Abridged {
 
-  /** More than any error has by itself, so only long input can exceed it. */
+  /** No message is this long without its input, so a message about short input stays whole. */
   private static final int MAX_ERROR_LENGTH = 1_000;
 
   /** The start of an error names the setting, and the end says what was expected. */
@@ -35,7 +32,7 @@ public final class Abridged {
     return start + " [...] " + end;
   }
 
-  /** Returns the first of {@code errors}, each abridged, and then the number of the others. */
+  /** Returns the first few {@code errors}, each abridged, and then the number of the others. */
   public static List<String> errors(List<?> errors) {
     List<String> shown = new ArrayList<>();
     int length = 0;

@@ -86,8 +86,8 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Returns an error if a list has more entries than a cluster can have members. Check this before
-   * {@link #fault}, which compares all pairs of entries.
+   * Returns an error if a list has more entries than the protocol allows. Check this before {@link
+   * #fault}, which compares all pairs of entries.
    */
   public static Optional<Fault> lengthFault(List<String> entries) {
     return entries.size() <= WireLimits.MAX_MEMBERS

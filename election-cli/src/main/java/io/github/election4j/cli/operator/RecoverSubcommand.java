@@ -17,6 +17,7 @@ import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.console.UsageException;
+import io.github.election4j.internal.settings.Abridged;
 import io.github.election4j.spi.PropertyValues;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,9 +90,9 @@ public final class RecoverSubcommand extends Subcommand {
       for (Fault fault : refused.faults()) {
         faults.add(fault.toText(setting -> OPTIONS.getOrDefault(setting, setting)));
       }
-      throw new UsageException(String.join("; ", faults));
+      throw new UsageException(faults);
     } catch (ElectionException failed) {
-      terminal.printMessage("election recover: " + UsageException.describe(failed));
+      terminal.printMessage("election recover: " + Abridged.error(UsageException.describe(failed)));
       return EXIT_NOT_DONE;
     }
   }

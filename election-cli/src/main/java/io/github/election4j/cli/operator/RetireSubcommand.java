@@ -13,6 +13,7 @@ import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.console.UsageException;
+import io.github.election4j.internal.settings.Abridged;
 import io.github.election4j.spi.PropertyValues;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -56,7 +57,7 @@ public final class RetireSubcommand extends Subcommand {
           ? retireOthers(state, given, terminal)
           : retire(state, given, terminal);
     } catch (ElectionException failed) {
-      terminal.printMessage("election retire: " + UsageException.describe(failed));
+      terminal.printMessage("election retire: " + Abridged.error(UsageException.describe(failed)));
       return EXIT_NOT_DONE;
     }
   }

@@ -14,20 +14,23 @@ import java.util.stream.Collectors;
  */
 final class ChangeWaits {
 
-  static final String HAND_OVER = "this leader's hand-over to end";
-  static final String DISK = "this leader's disk to store the configuration";
-  static final String PROMISES = "this leader to be active, and for earlier leases to expire";
+  static final String HAND_OVER = "the leader's hand-over to end";
+  static final String DISK = "the leader's disk to store the configuration";
+  static final String PROMISES = "the leader to be active, and for earlier leases to expire";
+  static final String SOLE_VOTER = "one lease to pass, because the leader was the only voter";
 
   private static final int MAX_NAMED = 5;
 
   private ChangeWaits() {}
 
   static String confirmation(List<ConfigurationMember> unconfirmed) {
-    return "a quorum to confirm that configuration; not confirmed by " + names(unconfirmed);
+    return "a quorum to confirm the current configuration; not confirmed by " + names(unconfirmed);
   }
 
   static String newVoters(List<ConfigurationMember> newcomers) {
-    return "a reply from " + names(newcomers) + ", because a member gets its vote only then";
+    return "a reply from "
+        + names(newcomers)
+        + ", because a member becomes a voter only after it has replied";
   }
 
   static String move(ConfigurationMember mover, List<ConfigurationMember> silent) {
@@ -45,12 +48,15 @@ final class ChangeWaits {
   }
 
   static String successor(List<ConfigurationMember> silent, List<ConfigurationMember> ineligible) {
-    String text = "a successor, because the new members do not let this member lead";
+    String text = "a successor, because the leader cannot lead in the requested configuration";
     if (!silent.isEmpty()) {
       text += "; no reply from " + names(silent);
     }
     if (!ineligible.isEmpty()) {
-      text += "; not eligible, as after a start with priority 0: " + names(ineligible);
+      text +=
+          "; not eligible: "
+              + names(ineligible)
+              + ". If such a member was started with priority 0, restart it with a higher priority";
     }
     return text;
   }

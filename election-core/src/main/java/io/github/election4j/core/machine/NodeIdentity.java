@@ -73,9 +73,9 @@ public record NodeIdentity(
         record.identity());
   }
 
-  public NodeIdentity withNames(AdvisedCommands ofGroup, String ofStorage) {
+  public NodeIdentity withWording(AdvisedCommands advised, String storageName) {
     return new NodeIdentity(
-        self, ofGroup, incarnationHint, identityHint, ofStorage, replica, firstTermFromClock);
+        self, advised, incarnationHint, identityHint, storageName, replica, firstTermFromClock);
   }
 
   public NodeIdentity withFirstTermFromClock(boolean enabled) {

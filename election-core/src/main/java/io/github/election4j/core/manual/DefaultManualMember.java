@@ -32,6 +32,7 @@ import io.github.election4j.core.work.LeaderWork;
 import io.github.election4j.core.work.ThreadTaskLauncher;
 import io.github.election4j.core.work.WorkHost;
 import io.github.election4j.internal.engine.ManualMember;
+import io.github.election4j.internal.settings.Abridged;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
@@ -499,7 +500,7 @@ public final class DefaultManualMember implements ManualMember {
       requireLeader();
       List<?> faults = MembershipRules.faults(wanted, 1);
       if (!faults.isEmpty()) {
-        throw new ElectionException("the members were not changed: " + faults);
+        throw new ElectionException("the members were not changed: " + Abridged.errors(faults));
       }
       members = wanted.stream().sorted(Comparator.comparing(Member::id)).toList();
       return members;

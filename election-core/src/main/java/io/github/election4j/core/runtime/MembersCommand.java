@@ -176,12 +176,20 @@ final class MembersCommand {
   }
 
   private String notFinished() {
-    boolean leads = published.current().role() == Role.LEADER;
-    Optional<String> awaited = leads ? driver.changeWait() : Optional.of("the next leader");
     return "the membership change is not finished; "
         + inForce()
-        + awaited.map(what -> ". The next step waits for " + what).orElse("")
+        + describeWait().map(what -> ". The next step waits for " + what).orElse("")
         + ". The leader continues the change, and it is safe to repeat the request";
+  }
+
+  /** After a hand-over, only the successor knows what the change waits for. */
+  private Optional<String> describeWait() {
+    NodeView view = published.current();
+    if (view.role() == Role.LEADER) {
+      return driver.changeWait();
+    }
+    return Optional.of(
+        view.leader().map(next -> "the new leader, '" + next.id() + "'").orElse("the next leader"));
   }
 
   String inForce() {

@@ -48,7 +48,8 @@ class ChangeWaitTest {
   @DisplayName("A step waits for a quorum to confirm it, and a finished change waits for nothing")
   void confirmation() {
     request(A.withPriority(2), B, C);
-    assertWaitsFor("a quorum to confirm that configuration; not confirmed by 'b' at b, 'c' at c");
+    assertWaitsFor(
+        "a quorum to confirm the current configuration; not confirmed by 'b' at b, 'c' at c");
 
     settle();
 
@@ -65,8 +66,9 @@ class ChangeWaitTest {
     settle();
 
     assertWaitsFor(
-        "a successor, because the new members do not let this member lead; no reply from 'c' at c;"
-            + " not eligible, as after a start with priority 0: 'b' at b");
+        "a successor, because the leader cannot lead in the requested configuration; no reply from"
+            + " 'c' at c; not eligible: 'b' at b. If such a member was started with priority 0,"
+            + " restart it with a higher priority");
   }
 
   @Test
@@ -79,7 +81,20 @@ class ChangeWaitTest {
     request(A, B, C, d);
     settle();
 
-    assertWaitsFor("a reply from 'd' at far, because a member gets its vote only then");
+    assertWaitsFor(
+        "a reply from 'd' at far, because a member becomes a voter only after it has replied");
+  }
+
+  @Test
+  @DisplayName("After the leader was the only voter, the third voter waits for one lease")
+  void soleVoter() {
+    request(A, B.asObserver(), C.asObserver());
+    settle();
+
+    request(A, B, C);
+    cluster.pass(Duration.ofMillis(20));
+
+    assertWaitsFor("one lease to pass, because the leader was the only voter");
   }
 
   @Test
