@@ -25,6 +25,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+/** A stall of one second fails the demo, so each test that awaits its verdict is real-time. */
 @DisplayName("The election demo subcommand")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
@@ -35,6 +36,7 @@ class DemoProcessTest {
   @TempDir private Path drawings;
 
   @Test
+  @Tag("real-time")
   @DisplayName(
       "election demo reports exactly one new leader each time it kills a leader, and deletes"
           + " its temporary files")
@@ -62,6 +64,7 @@ class DemoProcessTest {
   }
 
   @Test
+  @Tag("real-time")
   @DisplayName(
       "election demo --groups reports the failover of every group that the killed member was"
           + " leading")
@@ -77,6 +80,7 @@ class DemoProcessTest {
   }
 
   @Test
+  @Tag("real-time")
   @DisplayName(
       "election demo --replicas replaces each killed leader with a new replica before it kills the"
           + " next leader")
