@@ -80,7 +80,8 @@ class RecipesProcessTest {
     assertFalse(hooks.isEmpty(), "no manifest has a command");
     String leader = leader();
     for (String hook : hooks) {
-      follow("POD_NAME=a; " + hook.replace("/opt/election/bin/", ""));
+      // These members run without TLS. system-tests/kubernetes runs the probes unchanged.
+      follow("POD_NAME=a; " + hook.replaceAll("/opt/election/bin/|--tls-cert \\S+ ", ""));
     }
     assertEquals(leader, leader(), "what Kubernetes runs in one pod concerns that pod alone");
     follow(Manual.block(MEMBERS, "members replace b"));

@@ -52,7 +52,7 @@ class ArchitectureTest {
       Pattern.compile(
           "io\\.github\\.election4j\\.(core\\.machine|core\\.replicas|wire|internal\\.address)\\..*"
               + "|io\\.github\\.election4j\\.(Activation|ConfigurationException|Leader|Member"
-              + "|MembershipRules|SettingsRules|Faults|Role|spi\\.Evidence|internal\\.settings\\.(SettingPart|AdvisedCommands)"
+              + "|MembershipRules|SettingsRules|Faults|Role|spi\\.Evidence|internal\\.settings\\.(SettingPart|AdvisedCommands|Abridged)"
               + "|Election(Counters|Event|Exception|Settings))(\\$.*)?"
               + "|java\\.lang\\.(invoke\\.|runtime\\.)?(?!Thread|Inheritable|Scoped|System|Runtime\\b"
               + "|Process|Stack|Class\\w|Module)\\w+(\\$.*)?"

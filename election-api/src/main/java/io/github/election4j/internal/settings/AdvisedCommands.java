@@ -5,8 +5,6 @@
 package io.github.election4j.internal.settings;
 
 import io.github.election4j.Member;
-import io.github.election4j.internal.engine.ElectionPlan;
-import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PlainText;
 import java.util.List;
@@ -51,15 +49,6 @@ public record AdvisedCommands(String group, Optional<String> transport) {
   /** Creates the commands for a group that uses sockets. */
   public AdvisedCommands(String group) {
     this(group, Optional.empty());
-  }
-
-  /** Apart from sockets, the operator's commands can use only a {@link ByteTransport}. */
-  public static AdvisedCommands of(ElectionPlan plan) {
-    return new AdvisedCommands(
-        plan.group(),
-        plan.plugins().transport() instanceof ByteTransport custom
-            ? Optional.of(custom.name())
-            : Optional.empty());
   }
 
   /**
