@@ -8,6 +8,7 @@ import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 import static io.github.election4j.core.testkit.Nanos.SECOND;
 
 import io.github.election4j.Activation;
+import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.MachineSettings;
@@ -48,6 +49,9 @@ public record ReplicaPlan(
    * Low enough that the wall clocks, which drift with their processes, agree within a bootstrap.
    */
   public static final double DRIFT = 0.02;
+
+  /** The default grace period of scheduled runs. */
+  public static final Duration JOB_GRACE = Duration.ofSeconds(15);
 
   public static final int MAX_REPLICAS = 12;
   static final int NODES = 3;
@@ -256,6 +260,26 @@ public record ReplicaPlan(
         30 * SECOND,
         settings(false),
         Duration.ofMillis(150));
+  }
+
+  /** One application with the builder's default times, as they are with a scheduled job. */
+  public static ReplicaPlan withDefaults(Source source, List<Fault> faults) {
+    ElectionSettings.HandOver handOver =
+        new ElectionSettings.HandOver(
+            JOB_GRACE,
+            JOB_GRACE.multipliedBy(3).dividedBy(2),
+            false,
+            ElectionSettings.AllowAdmin.NONE);
+    return new ReplicaPlan(
+        MAX_REPLICAS,
+        1,
+        source,
+        source == Source.PODS ? 0 : 2 * SECOND,
+        Set.of(),
+        faults,
+        0,
+        TestPlan.of(Election.builder().settings()).handOver(handOver).settings(),
+        Election.builder().stretchUpTo());
   }
 
   ReplicaPlan withHosts(int count) {

@@ -63,6 +63,9 @@ public final class ReplicaRun implements Run, ReplicaHosts {
   /** Present if the replicas have service addresses. */
   Optional<Services> services = Optional.empty();
 
+  /** Present if the replicas have a nightly job. */
+  Optional<NightlyJob> nightlyJob = Optional.empty();
+
   private long lastLineNanos;
   private int linesAtInstant;
 

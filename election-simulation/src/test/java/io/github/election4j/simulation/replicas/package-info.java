@@ -62,6 +62,12 @@
  * moves to another address. The test chooses the new address; {@code ReplicaMoverTest} covers the
  * real choice.
  *
+ * <h2>A failure and a close</h2>
+ *
+ * <p>In {@code FailureAndClose}, one machine fails and another replica closes, at each pair of
+ * moments around a run of a nightly job. The story has the default times, so it shows how long a
+ * cluster of three replicas cannot survive a failure after a close, or a close after a failure.
+ *
  * <h2>Lists of pods</h2>
  *
  * <p>With a list of pods ({@code PodRecords}), each read is consistent, but may be slow, fail, hang

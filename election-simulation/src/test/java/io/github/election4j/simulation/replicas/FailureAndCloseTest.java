@@ -1,0 +1,104 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.replicas;
+
+import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
+import static io.github.election4j.core.testkit.Nanos.SECOND;
+import static io.github.election4j.simulation.replicas.FailureAndClose.RUN_NANOS;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.simulation.replicas.FailureAndClose.Case;
+import io.github.election4j.simulation.replicas.FailureAndClose.Outcome;
+import io.github.election4j.simulation.replicas.FailureAndClose.Roles;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Moves the two events of {@link FailureAndClose} across a run and the 15 s after it, in steps of
+ * 0.5 s. {@code -Dreplicas.stride=1} plays all 18,252 cases instead of a sample.
+ */
+@DisplayName("Replicas of which one fails and another closes, around a run of a nightly job")
+class FailureAndCloseTest {
+
+  /** A prime, so that the sample contains every distance between the two events. */
+  private static final int STRIDE = Integer.getInteger("replicas.stride", 61);
+
+  private static final long STEP_NANOS = 500 * MILLISECOND;
+  private static final long LAST_NANOS = RUN_NANOS + 15 * SECOND;
+
+  /** The upper end of the README's failover time. */
+  private static final long MAX_FAILOVER_NANOS = 2_500 * MILLISECOND;
+
+  /** A leader has noticed a failure after an election timeout and a heartbeat interval. */
+  private static final long DETECTION_NANOS = 1_500 * MILLISECOND;
+
+  /** The time in which a new pod starts, is listed, is admitted and gets its vote. */
+  private static final long REPLACEMENT_NANOS = 5 * SECOND;
+
+  @ParameterizedTest(name = "{0} replicas, replaced: {1}")
+  @CsvSource({"3, false", "3, true", "5, false", "5, true"})
+  @Tag("thorough")
+  @DisplayName(
+      "Two leaders are never active, and the cluster keeps its majority unless three replicas"
+          + " suffer both events almost at once, or shrink to two and lose their leader")
+  void sweep(int replicas, boolean replaced) {
+    List<Case> cases = new ArrayList<>();
+    for (Roles roles : Roles.values()) {
+      for (long failure = 0; failure <= LAST_NANOS; failure += STEP_NANOS) {
+        for (long close = 0; close <= LAST_NANOS; close += STEP_NANOS) {
+          cases.add(new Case(replicas, replaced, roles, failure, close));
+        }
+      }
+    }
+    for (int index = 0; index < cases.size(); index += STRIDE) {
+      check(cases.get(index), /* seed= */ index + 1);
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "A new leader gives a closing voter's vote to its replacement, although the failed leader"
+          + " still has a vote")
+  void replacementBesideSilentVoter() {
+    check(new Case(3, true, Roles.LEADER_FAILS, 4 * SECOND, 6_500 * MILLISECOND), 326);
+  }
+
+  private static void check(Case variant, long seed) {
+    FailureAndClose story = new FailureAndClose(variant, seed);
+    Outcome outcome = story.play();
+    if (mustSurvive(variant)) {
+      assertTrue(outcome.survived(), story::report);
+      long waitForRunNanos = leftNanos(variant) - variant.closeNanos();
+      assertTrue(outcome.longestGapNanos() <= waitForRunNanos + MAX_FAILOVER_NANOS, story::report);
+    }
+  }
+
+  /** The time at which the closing replica can leave. A leader first waits for its run. */
+  private static long leftNanos(Case variant) {
+    return variant.roles() == Roles.LEADER_CLOSES
+        ? Math.max(variant.closeNanos(), RUN_NANOS)
+        : variant.closeNanos();
+  }
+
+  /**
+   * Five replicas tolerate two crashes. Three replicas must have recovered from the first event
+   * when the second event happens. Without a replacement, two replicas remain after the close, and
+   * they survive only the failure of the follower.
+   */
+  private static boolean mustSurvive(Case variant) {
+    if (variant.replicas() == 5
+        || variant.failureNanos() + DETECTION_NANOS <= variant.closeNanos()) {
+      return true;
+    }
+    return variant.replaced()
+        ? variant.failureNanos() >= leftNanos(variant) + REPLACEMENT_NANOS
+        : variant.roles() == Roles.FOLLOWERS && variant.failureNanos() > variant.closeNanos();
+  }
+}
