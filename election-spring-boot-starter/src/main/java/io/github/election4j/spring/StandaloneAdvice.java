@@ -41,8 +41,10 @@ final class StandaloneAdvice {
   private static boolean isLocal(String address) {
     Matcher literal = LITERAL.matcher(address);
     try {
-      return literal.matches() && isLocal(InetAddress.getAllByName(literal.group(1))[0]);
-    } catch (IOException unknown) {
+      return literal.matches()
+          && (literal.group(1).equals("localhost")
+              || isLocal(InetAddress.ofLiteral(literal.group(1))));
+    } catch (IOException | IllegalArgumentException unknown) {
       return false;
     }
   }

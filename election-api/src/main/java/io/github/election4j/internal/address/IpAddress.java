@@ -4,34 +4,24 @@
  */
 package io.github.election4j.internal.address;
 
-import java.util.ArrayList;
-import java.util.Collections;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * An IP address that is parsed and formatted in the same way as an {@code InetAddress}. This record
- * does not use {@code InetAddress}, because the election logic handles addresses and must not
- * depend on classes that perform I/O.
- *
- * @param bytes 4 or 16 numbers from 0 to 255; an IPv4-mapped IPv6 address has 4
+ * An IP address that was written as a literal. The election logic handles addresses and must not
+ * perform I/O, so it uses this class instead of {@code InetAddress}, whose other methods ask DNS.
  */
-public record IpAddress(List<Integer> bytes) {
+public final class IpAddress {
 
   private static final Pattern FOUR_NUMBERS = Pattern.compile("\\d+(?:\\.\\d+){3}");
-  private static final Pattern GROUP = Pattern.compile("0*\\p{XDigit}{1,4}");
-  private static final int MAX_IPV4_LENGTH = 15;
-  private static final int IPV6_BYTES = 16;
 
-  /** The prefix of an IPv4-mapped IPv6 address (RFC 4291, section 2.5.5.2). */
-  private static final List<Integer> MAPPED = List.of(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff);
+  private final InetAddress address;
 
-  public IpAddress {
-    bytes = List.copyOf(bytes);
+  private IpAddress(InetAddress address) {
+    this.address = address;
   }
 
   /** Returns whether a string has the form of an IPv4 address, even if a number is too large. */
@@ -39,64 +29,36 @@ public record IpAddress(List<Integer> bytes) {
     return FOUR_NUMBERS.matcher(text).matches();
   }
 
+  /** Accepts only four numbers, although the JDK would read {@code 10.0.1} as {@code 10.0.0.1}. */
   static Optional<IpAddress> parseIpv4(String text) {
-    if (text.length() > MAX_IPV4_LENGTH || !isFourNumbers(text)) {
-      return Optional.empty();
-    }
-    return Optional.of(Stream.of(text.split("\\.", -1)).map(Integer::valueOf).toList())
-        .filter(numbers -> Collections.max(numbers) <= 0xff)
-        .map(IpAddress::new);
-  }
-
-  /** Parses an IPv6 address that has no brackets and no zone; empty if it is malformed. */
-  static Optional<IpAddress> parseIpv6(String text) {
-    List<Integer> bytes = new ArrayList<>();
-    List<Integer> tail = new ArrayList<>();
-    int gap = text.indexOf("::");
-    boolean valid =
-        gap < 0
-            ? addGroups(text, true, bytes) && bytes.size() == IPV6_BYTES
-            : addGroups(text.substring(0, gap), false, bytes)
-                && addGroups(text.substring(gap + 2), true, tail)
-                && bytes.size() + tail.size() < IPV6_BYTES;
-    if (!valid) {
-      return Optional.empty();
-    }
-    bytes.addAll(Collections.nCopies(IPV6_BYTES - bytes.size() - tail.size(), 0));
-    bytes.addAll(tail);
-    boolean mapped = bytes.subList(0, MAPPED.size()).equals(MAPPED);
-    return Optional.of(new IpAddress(bytes.subList(mapped ? MAPPED.size() : 0, IPV6_BYTES)));
+    return isFourNumbers(text) ? parse(text) : Optional.empty();
   }
 
   /**
-   * Parses colon-separated groups that contain no {@code ::}, and appends them to {@code bytes}.
-   * Returns false if the groups are malformed.
+   * Parses an IPv6 address that has no brackets; empty if it is malformed. The caller must remove
+   * the zone, because the JDK would look up that network interface.
    */
-  private static boolean addGroups(String text, boolean mayEndInIpv4, List<Integer> bytes) {
-    String[] words = text.isEmpty() ? new String[0] : text.split(":", -1);
-    for (int i = 0; i < words.length; i++) {
-      if (!GROUP.matcher(words[i]).matches()) {
-        Optional<IpAddress> ipv4 = parseIpv4(words[i]);
-        ipv4.ifPresent(end -> bytes.addAll(end.bytes));
-        return ipv4.isPresent() && mayEndInIpv4 && i == words.length - 1;
-      }
-      int group = Integer.parseInt(words[i], 16);
-      bytes.addAll(List.of(group >> 8, group & 0xff));
+  static Optional<IpAddress> parseIpv6(String text) {
+    return text.contains(":") ? parse(text) : Optional.empty();
+  }
+
+  private static Optional<IpAddress> parse(String text) {
+    try {
+      return Optional.of(new IpAddress(InetAddress.ofLiteral(text)));
+    } catch (IllegalArgumentException malformed) {
+      return Optional.empty();
     }
-    return true;
   }
 
-  public boolean isIpv6() {
-    return bytes.size() == IPV6_BYTES;
+  /** Returns 4 or 16 numbers from 0 to 255. An IPv4-mapped IPv6 address has 4. */
+  public List<Integer> bytes() {
+    byte[] bytes = address.getAddress();
+    return IntStream.range(0, bytes.length).mapToObj(i -> Byte.toUnsignedInt(bytes[i])).toList();
   }
 
-  /** Formats the address as {@code InetAddress.getHostAddress()} does. */
+  /** Returns the address in its canonical form, which has all eight groups for IPv6. */
   @Override
   public String toString() {
-    return isIpv6()
-        ? IntStream.range(0, IPV6_BYTES / 2)
-            .mapToObj(i -> Integer.toHexString((bytes.get(2 * i) << 8) | bytes.get(2 * i + 1)))
-            .collect(Collectors.joining(":"))
-        : bytes.stream().map(String::valueOf).collect(Collectors.joining("."));
+    return address.getHostAddress();
   }
 }

@@ -10,7 +10,6 @@ import io.github.election4j.internal.address.HostPort;
 import io.github.election4j.wire.WireLimits;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -260,8 +259,8 @@ public final class ReplicaListRules {
             .filter(ip -> address.hasBrackets() || ip.toString().equals(address.host()))
             .isPresent();
     try {
-      return isLiteral ? Optional.of(InetAddress.getByName(address.host())) : Optional.empty();
-    } catch (UnknownHostException unknownZone) {
+      return isLiteral ? Optional.of(InetAddress.ofLiteral(address.host())) : Optional.empty();
+    } catch (IllegalArgumentException unknownZone) {
       return Optional.empty();
     }
   }

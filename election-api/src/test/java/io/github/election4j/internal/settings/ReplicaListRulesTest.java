@@ -13,7 +13,6 @@ import io.github.election4j.internal.engine.ReplicaList;
 import io.github.election4j.testkit.Await;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,15 +49,7 @@ class ReplicaListRulesTest {
   }
 
   private void publish(String name, String... addresses) {
-    names.put(name, Stream.of(addresses).map(ReplicaListRulesTest::literal).toList());
-  }
-
-  private static InetAddress literal(String address) {
-    try {
-      return InetAddress.getByName(address);
-    } catch (UnknownHostException malformed) {
-      throw new UncheckedIOException(malformed);
-    }
+    names.put(name, Stream.of(addresses).map(InetAddress::ofLiteral).toList());
   }
 
   private ReplicaListRules rules(String text) {
@@ -120,6 +111,13 @@ class ReplicaListRulesTest {
     assertEquals(Optional.empty(), rules("proxy:1").fault(true));
     assertEquals(Optional.empty(), rules("several:1").fault(false));
     assertEquals(Optional.empty(), rules("single:1").fault(false));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"[::1%7]:1, true", "[fe80::1%7]:1, false", "[::1%no-such-zone]:1, false"})
+  @DisplayName("An IPv6 literal with a zone is a loopback address only if the zone is known")
+  void zone(String address, boolean isLoopback) {
+    assertEquals(isLoopback, ReplicaListRules.isLoopback(address));
   }
 
   @Test

@@ -9,7 +9,6 @@ import io.github.election4j.internal.address.IpAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -108,8 +107,8 @@ public record Address(String host, int port) {
       return Optional.empty();
     }
     try {
-      return Optional.of(new InetSocketAddress(InetAddress.getByName(address.host()), port));
-    } catch (UnknownHostException unknownZone) {
+      return Optional.of(new InetSocketAddress(InetAddress.ofLiteral(address.host()), port));
+    } catch (IllegalArgumentException unknownZone) {
       return Optional.empty();
     }
   }

@@ -10,7 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.testkit.Await;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
@@ -102,6 +105,32 @@ class AddressTest {
   void literalResolvesToItself() throws Exception {
     assertEquals("[/10.1.2.3:7400]", resolve("10.1.2.3:7400").toString());
     assertEquals("[/[0:0:0:0:0:0:0:1]:7400]", resolve("[::1]:7400").toString());
+  }
+
+  @Test
+  @DisplayName("An IPv6 literal keeps its numeric zone")
+  void literalKeepsZone() {
+    InetSocketAddress found = Address.parse("[fe80::1%7]:7400").literal().orElseThrow();
+    assertEquals("[fe80:0:0:0:0:0:0:1%7]:7400", Address.text(found));
+  }
+
+  @Test
+  @DisplayName("An IPv6 literal may name a network interface as its zone, if that has IPv6")
+  void literalKeepsNamedZone() throws Exception {
+    NetworkInterface loopback = NetworkInterface.getByInetAddress(InetAddress.getLoopbackAddress());
+    boolean hasIpv6 = loopback.inetAddresses().anyMatch(Inet6Address.class::isInstance);
+    String zone = "%" + loopback.getName();
+    assertEquals(
+        hasIpv6 ? Optional.of("[0:0:0:0:0:0:0:1" + zone + "]:7400") : Optional.empty(),
+        Address.parse("[::1" + zone + "]:7400").literal().map(Address::text));
+  }
+
+  @Test
+  @DisplayName("An IPv6 literal with an unknown zone is valid, because another machine may have it")
+  void unknownZone() {
+    String text = "[fe80::1%no-such-zone]:7400";
+    assertEquals(Optional.empty(), Address.validate(text));
+    assertEquals(Optional.empty(), Address.parse(text).literal());
   }
 
   @Test
