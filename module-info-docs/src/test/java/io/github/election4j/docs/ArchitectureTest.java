@@ -7,6 +7,7 @@ package io.github.election4j.docs;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +67,10 @@ class ArchitectureTest {
   /** {@code Faults} reads the text of a path, and never touches its file. */
   private static final String PATH_AS_TEXT = "io.github.election4j.Faults uses java.nio.file.Path";
 
+  /** {@code IpAddress} only parses and formats literals without a zone, which needs no lookup. */
+  private static final String ADDRESS_AS_TEXT =
+      "io.github.election4j.internal.address.IpAddress uses java.net.InetAddress";
+
   private static final Pattern SIMULATED_SOURCE =
       Pattern.compile("(election-core|transport-socket)/src/main/");
 
@@ -91,6 +98,13 @@ class ArchitectureTest {
           CORE + "work.RunRegistry",
           CORE + "schedule.JobState",
           CORE + "schedule.StartedRun");
+
+  /** Lists the layers of the core, from the highest, in its first numbered list. */
+  private static final Path LAYERS =
+      Project.ROOT.resolve(
+          "election-core/src/main/java/io/github/election4j/core/runtime/package-info.java");
+
+  private static final Pattern CODE = Pattern.compile("\\{@code (\\w+)}");
 
   private static final List<MatchResult> USES = uses();
 
@@ -145,6 +159,27 @@ class ArchitectureTest {
             packageOf(type)
                 .replaceFirst(
                     "election4j\\.(spi|internal\\.(settings|engine|adapter))", "election4j")));
+  }
+
+  @Test
+  @DisplayName("Each package of the core is in a documented layer, and uses only lower layers")
+  void layers() throws IOException {
+    String comment = Files.readString(LAYERS);
+    List<String> layers =
+        comment.substring(comment.indexOf("<li>"), comment.indexOf("</ol>")).lines().toList();
+    Map<String, Set<String>> graph =
+        graph(
+            type -> type.startsWith(CORE) ? type.replace(CORE, "").replaceFirst("\\..*", "") : "");
+    graph.remove("");
+    // Take the layers away from the top. Nothing that remains may use a package that has gone.
+    for (String layer : layers) {
+      Set<String> packages =
+          CODE.matcher(layer).results().map(name -> name.group(1)).collect(Collectors.toSet());
+      graph.forEach((user, used) ->
+          assertTrue(Collections.disjoint(used, packages), user + " uses one of " + packages));
+      packages.forEach(name -> assertNotNull(graph.remove(name), name + " does not exist"));
+    }
+    assertEquals(Set.of(), graph.keySet(), "in no layer");
   }
 
   @Test
@@ -267,7 +302,7 @@ class ArchitectureTest {
         }
       }
     }
-    violations.remove(PATH_AS_TEXT);
+    violations.removeAll(List.of(PATH_AS_TEXT, ADDRESS_AS_TEXT));
     assertEquals(List.of(), violations);
   }
 }

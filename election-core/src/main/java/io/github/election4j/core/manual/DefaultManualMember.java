@@ -27,10 +27,10 @@ import io.github.election4j.Role;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.TaskStatus;
+import io.github.election4j.core.log.LogLevel;
 import io.github.election4j.core.records.Members;
 import io.github.election4j.core.work.LeaderWork;
 import io.github.election4j.core.work.ThreadTaskLauncher;
-import io.github.election4j.core.work.WorkHost;
 import io.github.election4j.internal.engine.ManualMember;
 import io.github.election4j.internal.settings.Abridged;
 import io.github.election4j.wire.Configuration;
@@ -639,7 +639,8 @@ public final class DefaultManualMember implements ManualMember {
 
     @Override
     public CompletableFuture<Envelope> exchange(Member peer, Envelope request) {
-      throw new IllegalStateException("a manual election has no peers");
+      return CompletableFuture.failedFuture(
+          new IllegalStateException("a manual election has no peers"));
     }
 
     @Override
@@ -690,7 +691,7 @@ public final class DefaultManualMember implements ManualMember {
       try {
         listener.onEvent(host.now().wall(), event);
       } catch (Exception failure) {
-        host.log(WorkHost.Level.WARNING, "A listener failed on " + event, Optional.of(failure));
+        host.log(LogLevel.WARNING, "A listener failed on " + event, Optional.of(failure));
       }
     }
 

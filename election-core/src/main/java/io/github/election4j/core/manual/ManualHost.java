@@ -5,13 +5,13 @@
 package io.github.election4j.core.manual;
 
 import io.github.election4j.Registration;
+import io.github.election4j.core.log.LogLevel;
 import io.github.election4j.core.schedule.Now;
 import io.github.election4j.core.work.ThreadTaskLauncher;
 import io.github.election4j.core.work.WorkHost;
 import io.github.election4j.internal.engine.ManualMember;
 import io.github.election4j.internal.log.Loggers;
 import io.github.election4j.wire.PlainText;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -144,12 +144,12 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
   }
 
   @Override
-  public void log(Level level, long term, String topic, String text, Optional<Throwable> cause) {
+  public void log(LogLevel level, long term, String topic, String text, Optional<Throwable> cause) {
     log(level, PlainText.line(text), cause);
   }
 
   /** Logs on the calling thread, because no lease depends on that thread. */
-  void log(Level level, String text, Optional<Throwable> cause) {
+  void log(LogLevel level, String text, Optional<Throwable> cause) {
     Loggers.get(LOGGER).log(System.Logger.Level.valueOf(level.name()), text, cause.orElse(null));
   }
 

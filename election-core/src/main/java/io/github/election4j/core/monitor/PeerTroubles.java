@@ -142,15 +142,15 @@ public final class PeerTroubles {
       case ForeignPeerException foreign ->
           Optional.of(foreign.isOfOtherGroup() ? Kind.OTHER_GROUP : Kind.OTHER_MEMBER);
       case ConnectException late when isTimeout(late) -> Optional.of(Kind.TIMED_OUT);
-      case ConnectException refused -> Optional.of(Kind.REFUSED);
-      case PortUnreachableException refused -> Optional.of(Kind.REFUSED);
-      case InterruptedIOException late -> Optional.of(Kind.TIMED_OUT);
-      case TimeoutException late -> Optional.of(Kind.TIMED_OUT);
-      case NoRouteToHostException unreachable -> Optional.of(Kind.NO_ROUTE);
-      case UnknownHostException unknown -> Optional.of(Kind.UNKNOWN_NAME);
-      case UnresolvedAddressException unknown -> Optional.of(Kind.UNKNOWN_NAME);
+      case ConnectException _ -> Optional.of(Kind.REFUSED);
+      case PortUnreachableException _ -> Optional.of(Kind.REFUSED);
+      case InterruptedIOException _ -> Optional.of(Kind.TIMED_OUT);
+      case TimeoutException _ -> Optional.of(Kind.TIMED_OUT);
+      case NoRouteToHostException _ -> Optional.of(Kind.NO_ROUTE);
+      case UnknownHostException _ -> Optional.of(Kind.UNKNOWN_NAME);
+      case UnresolvedAddressException _ -> Optional.of(Kind.UNKNOWN_NAME);
       // Such as "Network is unreachable", which has no type of its own.
-      case SocketException other -> Optional.of(Kind.OTHER);
+      case SocketException _ -> Optional.of(Kind.OTHER);
       default -> Optional.empty();
     };
   }

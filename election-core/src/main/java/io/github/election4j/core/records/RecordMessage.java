@@ -32,34 +32,40 @@ public record RecordMessage(
     /**
      * A new leader's request for a follower's records, starting after the position {@code after}.
      */
-    READ,
+    READ(EnvelopeKind.READ),
     /**
      * A reply to {@link #READ} from a follower that has more records than fit into the reply.
      * {@code memory} is set only if none of the remaining records is from a term above the
      * request's {@link Memory#completeTerm}.
      */
-    SOME_RECORDS,
-    LAST_RECORDS,
+    SOME_RECORDS(EnvelopeKind.SOME_RECORDS),
+    LAST_RECORDS(EnvelopeKind.LAST_RECORDS),
     /**
      * A request that carries the leader's records. If the records span several messages, {@code
      * memory} is set only in the last message.
      */
-    APPEND,
+    APPEND(EnvelopeKind.APPEND),
     /**
      * A reply to {@link #APPEND}: the follower has all of the leader's records up to the position
      * {@code through}.
      */
-    APPENDED,
+    APPENDED(EnvelopeKind.APPENDED),
     /**
      * A refusal: the receiver does not recognize the sender as its leader in the request's term, or
      * does not do so yet.
      */
-    NOT_FOLLOWING,
+    NOT_FOLLOWING(EnvelopeKind.NOT_FOLLOWING),
     /**
      * A follower's request that the leader start replicating job records. A leader that has planned
      * its jobs replies with this kind, and with its position in {@code through}.
      */
-    PROBE
+    PROBE(EnvelopeKind.PROBE);
+
+    final EnvelopeKind envelopeKind;
+
+    Kind(EnvelopeKind envelopeKind) {
+      this.envelopeKind = envelopeKind;
+    }
   }
 
   /**

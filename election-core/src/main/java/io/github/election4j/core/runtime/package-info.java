@@ -7,9 +7,18 @@
  * Wires the parts of an election together, and implements the API on top of them. Every blocking
  * wait of the core is here, on a thread of the caller or of a close, and never in a step.
  *
- * <p>Begin with {@code Components.wire}. Each package of the core uses only the packages after it
- * in this list: {@code runtime}, {@code monitor}, {@code app}, {@code driver}, {@code replicas},
- * {@code store}, {@code machine}, {@code platform}, {@code log}.
+ * <p>Begin with {@code Components.wire}. The core has six layers. Each package, with its
+ * subpackages, uses only packages of the layers below it. {@code ArchitectureTest} checks this
+ * list.
+ *
+ * <ol>
+ *   <li>{@code runtime}
+ *   <li>{@code app}, {@code monitor}
+ *   <li>{@code driver}, {@code manual}
+ *   <li>{@code store}, {@code work}
+ *   <li>{@code platform}, {@code replicas}, {@code schedule}
+ *   <li>{@code log}, {@code machine}, {@code records}
+ * </ol>
  *
  * <h2>Closing an election</h2>
  *

@@ -4,7 +4,7 @@
  */
 package io.github.election4j.core.work;
 
-import io.github.election4j.core.work.WorkHost.Level;
+import io.github.election4j.core.log.LogLevel;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -141,7 +141,7 @@ final class BatchWorker {
       batchNanos = OptionalLong.empty();
       host.wakeAt(host.nanoTime() + RETRY_NANOS, () -> submit(() -> {}));
       String text = "Internal error in the scheduler of jobs; please report it";
-      host.log(Level.ERROR, host.leadership().term(), text, text, Optional.of(failure));
+      host.log(LogLevel.ERROR, host.leadership().term(), text, text, Optional.of(failure));
     } finally {
       busy.set(false);
       borrowIfIdle();

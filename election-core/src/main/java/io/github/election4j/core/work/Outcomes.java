@@ -7,9 +7,9 @@ package io.github.election4j.core.work;
 import io.github.election4j.JobCutShortException;
 import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.TaskStatus;
+import io.github.election4j.core.log.LogLevel;
 import io.github.election4j.core.schedule.JobEvent;
 import io.github.election4j.core.schedule.StartedRun;
-import io.github.election4j.core.work.WorkHost.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +77,7 @@ final class Outcomes {
   void onTaskStopped(Run run, Throwable thrown) {
     if (!(thrown instanceof InterruptedException) && run.markReported(thrown)) {
       String text = "A task was told to stop, and ended with " + thrown;
-      host.log(Level.INFO, run.term(), "task stopped", text, Optional.empty());
+      host.log(LogLevel.INFO, run.term(), "task stopped", text, Optional.empty());
     }
   }
 
@@ -87,7 +87,7 @@ final class Outcomes {
       String topic = subject(job) + " failed with " + thrown.getClass().getName();
       // The failure number keeps the log from merging different failures into one line.
       String text = topic + " (failure " + failures.incrementAndGet() + ")";
-      host.log(Level.ERROR, run.term(), topic, text, Optional.of(thrown));
+      host.log(LogLevel.ERROR, run.term(), topic, text, Optional.of(thrown));
     }
   }
 
@@ -136,12 +136,12 @@ final class Outcomes {
     String text =
         "%s (failure %d). The function is called again in %d s."
             .formatted(topic, failures.incrementAndGet(), delay.toSeconds());
-    host.log(Level.ERROR, term, topic, text, Optional.of(thrown));
+    host.log(LogLevel.ERROR, term, topic, text, Optional.of(thrown));
   }
 
   void onRecovered(Optional<String> job, long term, String evidence) {
     String topic = subject(job) + " has recovered";
-    host.log(Level.INFO, term, topic, topic + ": " + evidence + ".", Optional.empty());
+    host.log(LogLevel.INFO, term, topic, topic + ": " + evidence + ".", Optional.empty());
   }
 
   void onScheduleRecovered(String name) {
@@ -164,13 +164,13 @@ final class Outcomes {
             : "%s: its run of %s has taken %d s, which is longer than its period. The job does not"
                 + " run again until this run ends, so give its blocking calls a timeout.";
     String text = form.formatted(topic, run.scheduledTime(), taken.toSeconds());
-    host.log(Level.WARNING, run.term(), topic, text, stack.map(StackOfRun::new));
+    host.log(LogLevel.WARNING, run.term(), topic, text, stack.map(StackOfRun::new));
   }
 
   void onRunEnded(StartedRun run) {
     if (stuck.remove(run)) {
       String text = "Job '" + run.name() + "' is no longer stuck.";
-      host.log(Level.INFO, run.term(), text, text, Optional.empty());
+      host.log(LogLevel.INFO, run.term(), text, text, Optional.empty());
     }
   }
 
@@ -190,7 +190,7 @@ final class Outcomes {
 
   /** The topic omits the job, so that a failover with many running jobs does not flood the log. */
   private void warnOfOldRun(String topic, String text) {
-    host.log(Level.WARNING, host.leadership().term(), topic, text, Optional.empty());
+    host.log(LogLevel.WARNING, host.leadership().term(), topic, text, Optional.empty());
   }
 
   int stuckRuns() {
@@ -250,7 +250,7 @@ final class Outcomes {
           (unfinishedInBatch - MAX_LOGGED_RUNS)
               + " more unfinished or skipped runs are not logged. Election.jobs() lists their jobs"
               + " with the last outcome UNKNOWN or INTERRUPTED.";
-      host.log(Level.WARNING, host.leadership().term(), text, text, Optional.empty());
+      host.log(LogLevel.WARNING, host.leadership().term(), text, text, Optional.empty());
     }
     unfinishedInBatch = 0;
   }
@@ -279,7 +279,7 @@ final class Outcomes {
               : "";
       String threw = thrown.map(cause -> ". It threw " + cause).orElse("");
       String text = cut.getMessage() + advice + overlap + threw;
-      host.log(Level.WARNING, run.term(), "run interrupted", text, Optional.empty());
+      host.log(LogLevel.WARNING, run.term(), "run interrupted", text, Optional.empty());
     }
     return cut;
   }

@@ -4,6 +4,10 @@
  */
 package io.github.election4j.core.work;
 
+import static io.github.election4j.core.records.EnvelopeKind.RUNNING_JOBS_ANSWER;
+import static io.github.election4j.core.records.EnvelopeKind.RUNNING_JOBS_QUESTION;
+
+import io.github.election4j.core.records.EnvelopeKind;
 import io.github.election4j.core.schedule.RunningJobs;
 import io.github.election4j.wire.Envelope;
 import java.io.ByteArrayInputStream;
@@ -20,10 +24,7 @@ import java.util.Set;
  * Encodes the question which jobs a member is running, and the answer. The manual's protocol page
  * specifies the bytes.
  */
-public final class RunningJobsCodec {
-
-  private static final int QUESTION = 8;
-  private static final int ANSWER = 9;
+final class RunningJobsCodec {
 
   private static final int INCOMPLETE = 0;
   private static final int COMPLETE = 1;
@@ -31,12 +32,7 @@ public final class RunningJobsCodec {
   private RunningJobsCodec() {}
 
   static Envelope question(String sender) {
-    return new Envelope(sender, QUESTION, new byte[0]);
-  }
-
-  /** Returns whether {@code request} is the question. Its body is ignored. */
-  public static boolean isQuestion(Envelope request) {
-    return request.kind() == QUESTION;
+    return RUNNING_JOBS_QUESTION.newEnvelope(sender, new byte[0]);
   }
 
   /** Returns an answer without names if the body would be longer than {@code maxBytes}. */
@@ -47,19 +43,19 @@ public final class RunningJobsCodec {
       for (String name : names) {
         out.writeUTF(name);
         if (out.size() > maxBytes) {
-          return new Envelope(sender, ANSWER, new byte[] {INCOMPLETE});
+          return RUNNING_JOBS_ANSWER.newEnvelope(sender, new byte[] {INCOMPLETE});
         }
       }
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
-    return new Envelope(sender, ANSWER, bytes.toByteArray());
+    return RUNNING_JOBS_ANSWER.newEnvelope(sender, bytes.toByteArray());
   }
 
   static RunningJobs readAnswer(Envelope reply) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(reply.body()));
     int flag = in.read();
-    if (reply.kind() != ANSWER || (flag != COMPLETE && flag != INCOMPLETE)) {
+    if (EnvelopeKind.of(reply) != RUNNING_JOBS_ANSWER || (flag != COMPLETE && flag != INCOMPLETE)) {
       throw new IOException("got an %s; expected a list of running jobs".formatted(reply));
     }
     Set<String> names = new HashSet<>();

@@ -14,6 +14,7 @@ import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.core.app.TestThreads;
 import io.github.election4j.core.driver.TestWork;
+import io.github.election4j.core.log.LogLevel;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.SystemPlatform;
 import io.github.election4j.internal.engine.ElectionPlan.UserThreads;
@@ -118,7 +119,7 @@ class JobTroublesTest {
     awaitHealth("it leads; job 'sync' is stuck");
     Await.until("it is logged", () -> !member.log.isEmpty());
     TestWork.Line warning = member.log.getFirst();
-    assertEquals(WorkHost.Level.WARNING, warning.level());
+    assertEquals(LogLevel.WARNING, warning.level());
     assertTrue(warning.text().startsWith("Job 'sync' seems to be stuck"), warning::text);
     assertTrue(
         Stream.of(warning.cause().orElseThrow().getStackTrace())
@@ -128,8 +129,7 @@ class JobTroublesTest {
     finish.release();
     awaitHealth("it leads");
     assertEquals(0, stuckCount());
-    assertEquals(
-        1, member.log.stream().filter(line -> line.level() != WorkHost.Level.INFO).count());
+    assertEquals(1, member.log.stream().filter(line -> line.level() != LogLevel.INFO).count());
   }
 
   @ParameterizedTest
@@ -175,7 +175,7 @@ class JobTroublesTest {
 
     awaitHealth("it leads; job 'bill' has failed with java.io.IOException: see the log");
     Await.until("it is logged", () -> !member.log.isEmpty());
-    assertEquals(WorkHost.Level.ERROR, member.log.getFirst().level());
+    assertEquals(LogLevel.ERROR, member.log.getFirst().level());
     assertTrue(member.log.getFirst().text().startsWith("Job 'bill' failed"));
   }
 

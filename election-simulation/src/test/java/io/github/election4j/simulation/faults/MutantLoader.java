@@ -4,11 +4,11 @@
  */
 package io.github.election4j.simulation.faults;
 
+import io.github.election4j.core.log.LogLevel;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
-import io.github.election4j.core.work.WorkHost;
 import io.github.election4j.simulation.bytes.SeedOutcome;
 import io.github.election4j.wire.Message;
 import java.io.File;
@@ -55,7 +55,7 @@ public final class MutantLoader extends ClassLoader {
           SeedOutcome.class,
           Violation.class,
           Invariant.class,
-          WorkHost.Level.class);
+          LogLevel.class);
 
   private static final List<Path> SOURCES =
       List.of(

@@ -6,12 +6,12 @@ package io.github.election4j.core.driver.context;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
+import io.github.election4j.core.log.LogLevel;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.schedule.JobEvent;
-import io.github.election4j.core.work.WorkHost;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Verdict;
@@ -81,7 +81,7 @@ public interface GroupListener {
 
   /** Logs a message about a task or job. Called on any thread. */
   default void onWorkLog(
-      WorkHost.Level level, long term, String topic, String text, Optional<Throwable> cause) {}
+      LogLevel level, long term, String topic, String text, Optional<Throwable> cause) {}
 
   /** Increments {@code counter}. Called on any thread. */
   default void count(Counter counter) {}
