@@ -179,7 +179,7 @@ def wrong_secret(steps):
 
 
 def upgrade(steps):
-    """The cluster keeps the manifests of the latest release, and later follows "Switch TLS on" of the TLS guide."""
+    """The cluster keeps the manifests of the latest release. Later it runs without TLS, and follows "Switch TLS on" of the TLS guide."""
     cluster = steps.cluster
     with_dns = manual.released_objects(cluster.api, manual.DNS_MANIFEST)
     container_of(with_dns['Deployment'])['image'] = PREVIOUS_IMAGE
@@ -187,10 +187,19 @@ def upgrade(steps):
     steps.orderly('from DNS to the list of pods', lambda: cluster.apply_objects(manual.released_objects(cluster.api, manual.MANIFEST)))
     cluster.api.kubectl('delete', 'service/report-peers')
     steps.first_leader('delete the Service; kill all 3', lambda: cluster.kill(3))
-    current = cluster.objects()
-    current['Deployment']['spec']['strategy'] = {'type': 'Recreate'}
-    steps.first_leader('switch TLS on with Recreate', lambda: cluster.apply_objects(current))
+    plain, current = cluster.objects(), cluster.objects()
+    remove_tls(container_of(plain['Deployment']))
+    for name, objects in [('off', plain), ('on', current)]:
+        objects['Deployment']['spec']['strategy'] = {'type': 'Recreate'}
+        steps.first_leader(f'switch TLS {name} with Recreate', lambda: cluster.apply_objects(objects))
     expect_tls(steps)
+
+
+def remove_tls(container):
+    container['env'] = [each for each in container['env'] if each['name'] != 'ELECTION_TLS_CERT']
+    container['env'].append({'name': 'ELECTION_TRUSTED_NETWORK', 'value': 'true'})
+    # This probe names the certificate itself.
+    del container['livenessProbe']
 
 
 def java(steps):
