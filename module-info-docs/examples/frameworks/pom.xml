@@ -14,6 +14,26 @@
   <name>election4j example in Micronaut</name>
   <description>No module: frameworks make proxies of what they manage, which needs open packages, or none.</description>
 
+  <properties>
+    <micronaut.version>5.3.4</micronaut.version>
+  </properties>
+
+  <!-- Micronaut Data names earlier releases of these two. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-runtime</artifactId>
+        <version>${micronaut.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut.sql</groupId>
+        <artifactId>micronaut-jdbc</artifactId>
+        <version>7.2.1</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>io.github.election4j</groupId>
@@ -49,31 +69,31 @@
     <dependency>
       <groupId>io.micronaut</groupId>
       <artifactId>micronaut-context</artifactId>
-      <version>4.10.37</version>
+      <version>${micronaut.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.micronaut</groupId>
       <artifactId>micronaut-management</artifactId>
-      <version>4.10.37</version>
+      <version>${micronaut.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.micronaut</groupId>
       <artifactId>micronaut-http-server-netty</artifactId>
-      <version>4.10.37</version>
+      <version>${micronaut.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.micronaut</groupId>
       <artifactId>micronaut-jackson-databind</artifactId>
-      <version>4.10.37</version>
+      <version>${micronaut.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.micronaut.data</groupId>
       <artifactId>micronaut-data-tx-jdbc</artifactId>
-      <version>4.14.4</version>
+      <version>5.2.5</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -102,7 +122,7 @@
             <path>
               <groupId>io.micronaut</groupId>
               <artifactId>micronaut-inject-java</artifactId>
-              <version>4.10.37</version>
+              <version>${micronaut.version}</version>
             </path>
           </annotationProcessorPaths>
           <compilerArgs combine.children="append">

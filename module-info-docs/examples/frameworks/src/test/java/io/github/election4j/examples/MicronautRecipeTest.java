@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/**
- * Runs one member with Micronaut 4.10, calls the liveness check, and sends SIGTERM during a run.
- */
+/** Runs one member with Micronaut 5, calls the liveness check, and sends SIGTERM during a run. */
 @DisplayName("The manual's Micronaut example, started with Micronaut.run()")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
 class MicronautRecipeTest extends RecipeContract {
