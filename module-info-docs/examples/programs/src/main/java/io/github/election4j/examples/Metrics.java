@@ -7,13 +7,16 @@ package io.github.election4j.examples;
 import com.sun.net.httpserver.HttpServer;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionStatus;
+import io.github.election4j.JobStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Map;
-import java.util.stream.Collectors;
 
-/** Serves the counters of a member for Prometheus at {@code /metrics}. */
+/**
+ * Serves the counters of a member, and each job's last success, for Prometheus at {@code /metrics}.
+ */
 final class Metrics {
 
   private Metrics() {}
@@ -37,7 +40,7 @@ final class Metrics {
 
   private static String describe(Election election) {
     ElectionStatus status = election.status();
-    String labels = "{group=\"%s\",member=\"%s\"}".formatted(status.group(), status.memberId());
+    String labels = "group=\"%s\",member=\"%s\"".formatted(status.group(), status.memberId());
     Map<String, Number> values =
         Map.of(
             "active", status.active() ? 1 : 0,
@@ -46,8 +49,23 @@ final class Metrics {
             "ready", election.health().ready() ? 1 : 0,
             "term", status.term(),
             "won", status.counters().elections().won());
-    return values.entrySet().stream()
-        .map(value -> "election_%s%s %s\n".formatted(value.getKey(), labels, value.getValue()))
-        .collect(Collectors.joining());
+    StringBuilder lines = new StringBuilder();
+    values.forEach((name, value) -> lines.append(line(name, labels, value)));
+    for (JobStatus job : election.jobs()) {
+      // A job without a success reports 0, so that an alert on the age of this time fires.
+      long seconds = job.lastSuccess().map(Instant::getEpochSecond).orElse(0L);
+      String jobLabels = labels + ",name=\"" + escape(job.name()) + "\"";
+      lines.append(line("job_last_success_seconds", jobLabels, seconds));
+    }
+    return lines.toString();
+  }
+
+  private static String line(String name, String labels, Number value) {
+    return "election_%s{%s} %s\n".formatted(name, labels, value);
+  }
+
+  /** A job's name may contain the characters that end a label or a line in Prometheus' format. */
+  private static String escape(String text) {
+    return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
   }
 }

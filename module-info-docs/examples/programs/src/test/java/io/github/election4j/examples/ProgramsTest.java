@@ -11,6 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Leader;
+import io.github.election4j.Schedule;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.io.InputStream;
@@ -19,7 +20,9 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -72,14 +75,23 @@ class ProgramsTest {
       Await.until(
           "the member has won",
           () -> member.isLeader() && member.status().counters().elections().won() == 1);
+      Schedule daily = Schedule.fixedDelay(Duration.ofDays(1));
+      var _ = member.schedule("report", daily, run -> {});
+      var _ =
+          member.schedule(
+              "a \"later\" \\ job", daily.withInitialDelay(Duration.ofDays(1)), run -> {});
+      Await.until("the report has succeeded", () -> lastSuccess(member).isPresent());
       HttpServer server =
           Metrics.serve(member, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       URI metrics = URI.create("http://localhost:" + server.getAddress().getPort() + "/metrics");
       try (InputStream body = metrics.toURL().openStream()) {
         String said = new String(body.readAllBytes(), StandardCharsets.UTF_8);
         String labels = "{group=\"%s\",member=\"%s\"} ".formatted(member.status().group(), id);
+        String job = "election_job_last_success_seconds" + labels.replace("} ", ",name=");
         assertEquals(
             Set.of(
+                job + "\"report\"} " + lastSuccess(member).orElseThrow().getEpochSecond(),
+                job + "\"a \\\"later\\\" \\\\ job\"} 0",
                 "election_active" + labels + 1,
                 "election_late_heartbeats" + labels + 0,
                 "election_missing_voters" + labels + 0,
@@ -91,6 +103,10 @@ class ProgramsTest {
         server.stop(0);
       }
     }
+  }
+
+  private static Optional<Instant> lastSuccess(Election member) {
+    return member.jobs().stream().flatMap(job -> job.lastSuccess().stream()).findAny();
   }
 
   /** One in which a busy machine costs no leader its leadership. */
