@@ -56,7 +56,7 @@
   </modules>
 
   <properties>
-    <!-- The version of all modules. A release overrides it with -Drevision (see CONTRIBUTING.md). -->
+    <!-- The version of all modules. A release overrides it with -Drevision (see RELEASING.md). -->
     <revision>0.1.0-SNAPSHOT</revision>
 
     <maven.compiler.release>25</maven.compiler.release>

@@ -82,7 +82,7 @@ class ComposeProcessTest {
             .map(module -> Path.of("..", module, "target", "classes").toAbsolutePath().toString())
             .collect(joining(":", "", ":" + folder));
     Path source = folder.resolve("Report.java");
-    Files.writeString(source, Manual.block("guide/getting-started.md", "public class Report {"));
+    Files.writeString(source, Manual.block("guide/getting-started.md", "void main()"));
     run(new ProcessBuilder(TOOLS.resolve("javac").toString(), "-cp", classPath, "" + source));
 
     List<String> words = readService(Manual.block("guide/platforms.md", "eclipse-temurin:25-jre"));

@@ -183,7 +183,14 @@ class PagesUsageTest {
   private static List<Path> pages() throws IOException {
     // By name, because a visitor may keep notes in the root.
     Stream<Path> root =
-        Stream.of("CHANGELOG.md", "CONTRIBUTING.md", "README.md", "SECURITY.md").map(ROOT::resolve);
+        Stream.of(
+                "CHANGELOG.md",
+                "CONTRIBUTING.md",
+                "README.md",
+                "RELEASING.md",
+                "SECURITY.md",
+                "UPGRADING.md")
+            .map(ROOT::resolve);
     try (Stream<Path> manual = Files.walk(MANUAL)) {
       return Stream.concat(root, manual)
           .filter(file -> !file.toString().matches(".*[/\\\\]target[/\\\\].*"))

@@ -28,7 +28,7 @@ final class JavadocTest {
   @DisplayName(
       "The Javadoc of the API package and of Election begins with the README's example program")
   void firstExample() throws IOException {
-    String program = MarkdownBlock.find(Project.ROOT.resolve("README.md"), "class App").text();
+    String program = MarkdownBlock.find(Project.ROOT.resolve("README.md"), "void main()").text();
     for (String file : List.of("package-info.java", "Election.java")) {
       assertEquals(
           program, first(SNIPPET, API.resolve(file)).replaceAll("(?m)^ \\* {0,3}", ""), file);

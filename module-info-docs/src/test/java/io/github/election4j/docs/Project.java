@@ -32,7 +32,14 @@ final class Project {
   /** The project's entries in the root that {@code pom.xml} does not name as modules. */
   private static final List<String> OTHER_ENTRIES =
       List.of(
-          "benchmarks", "pom.xml", "CHANGELOG.md", "CONTRIBUTING.md", "README.md", "SECURITY.md");
+          "benchmarks",
+          "pom.xml",
+          "CHANGELOG.md",
+          "CONTRIBUTING.md",
+          "README.md",
+          "RELEASING.md",
+          "SECURITY.md",
+          "UPGRADING.md");
 
   private Project() {}
 
