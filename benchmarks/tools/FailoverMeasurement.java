@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -297,7 +296,7 @@ final class FailoverMeasurement implements AutoCloseable {
       }
       case TERMINATE -> {
         takeUntil(() -> !cluster.history(LocalCluster.GROUP).knows(id));
-        if (!processes.get(id).waitFor(PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {
+        if (!processes.get(id).waitFor(PATIENCE)) {
           throw new IllegalStateException("member " + id + " does not end");
         }
         start(id);

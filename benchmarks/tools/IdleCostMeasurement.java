@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +53,7 @@ final class IdleCostMeasurement {
   }
 
   private static void requireAliveFor(Process member, Duration time) throws InterruptedException {
-    if (member.waitFor(time.toSeconds(), TimeUnit.SECONDS)) {
+    if (member.waitFor(time)) {
       throw new IllegalStateException("a member has ended");
     }
   }

@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  */
 final class AheadOfTime {
 
-  private static final long TIMEOUT_SECONDS = 60;
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** The maximum number of attempts at a hand-over. Each attempt starts a process. */
   private static final int ATTEMPTS = 20;
@@ -254,22 +255,22 @@ final class AheadOfTime {
     /** Consumes the output up to the first line that contains {@code text}. */
     void await(String text) throws InterruptedException {
       List<String> taken = new ArrayList<>();
-      Optional<String> line = lines.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      Optional<String> line = lines.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       while (line != null && line.isPresent()) {
         if (line.get().contains(text)) {
           return;
         }
         taken.add(line.get());
-        line = lines.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        line = lines.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       }
       throw new IllegalStateException(
           "a member did not print '%s'; its output was %s".formatted(text, taken));
     }
 
     int awaitEnd() throws InterruptedException {
-      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT)) {
         throw new IllegalStateException(
-            "a process did not exit within %d s".formatted(TIMEOUT_SECONDS));
+            "a process did not exit within %d s".formatted(TIMEOUT.toSeconds()));
       }
       return process.exitValue();
     }

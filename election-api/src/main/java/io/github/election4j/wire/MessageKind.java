@@ -38,23 +38,23 @@ final class MessageKind {
 
   static int of(Message message) {
     return switch (message) {
-      case PeerRequest.PreVoteRequest request -> PRE_VOTE_REQUEST;
-      case PeerRequest.VoteRequest request -> VOTE_REQUEST;
-      case PeerRequest.Heartbeat request -> HEARTBEAT;
-      case PeerRequest.TimeoutNow request -> TIMEOUT_NOW;
-      case PeerReply.PreVoteReply reply -> PRE_VOTE_REPLY;
-      case PeerReply.VoteReply reply -> VOTE_REPLY;
-      case PeerReply.HeartbeatReply reply -> HEARTBEAT_REPLY;
-      case PeerReply.TimeoutNowReply reply -> TIMEOUT_NOW_REPLY;
-      case ControlRequest.StatusRequest request -> STATUS_REQUEST;
-      case ControlRequest.ResignRequest request -> RESIGN_REQUEST;
-      case ControlRequest.TransferRequest request -> TRANSFER_REQUEST;
-      case ControlRequest.ResetRequest request -> RESET_REQUEST;
-      case ControlRequest.UpdateMembersRequest request -> UPDATE_MEMBERS_REQUEST;
-      case ControlRequest.PeersRequest request -> PEERS_REQUEST;
-      case ControlReply.StatusReply reply -> STATUS_REPLY;
-      case ControlReply.OrderReply reply -> ORDER_REPLY;
-      case ControlReply.PeersReply reply -> PEERS_REPLY;
+      case PeerRequest.PreVoteRequest _ -> PRE_VOTE_REQUEST;
+      case PeerRequest.VoteRequest _ -> VOTE_REQUEST;
+      case PeerRequest.Heartbeat _ -> HEARTBEAT;
+      case PeerRequest.TimeoutNow _ -> TIMEOUT_NOW;
+      case PeerReply.PreVoteReply _ -> PRE_VOTE_REPLY;
+      case PeerReply.VoteReply _ -> VOTE_REPLY;
+      case PeerReply.HeartbeatReply _ -> HEARTBEAT_REPLY;
+      case PeerReply.TimeoutNowReply _ -> TIMEOUT_NOW_REPLY;
+      case ControlRequest.StatusRequest _ -> STATUS_REQUEST;
+      case ControlRequest.ResignRequest _ -> RESIGN_REQUEST;
+      case ControlRequest.TransferRequest _ -> TRANSFER_REQUEST;
+      case ControlRequest.ResetRequest _ -> RESET_REQUEST;
+      case ControlRequest.UpdateMembersRequest _ -> UPDATE_MEMBERS_REQUEST;
+      case ControlRequest.PeersRequest _ -> PEERS_REQUEST;
+      case ControlReply.StatusReply _ -> STATUS_REPLY;
+      case ControlReply.OrderReply _ -> ORDER_REPLY;
+      case ControlReply.PeersReply _ -> PEERS_REPLY;
     };
   }
 }

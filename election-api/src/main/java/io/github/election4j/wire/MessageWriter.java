@@ -59,8 +59,8 @@ final class MessageWriter {
       case PeerReply.VoteReply reply -> out.writeLong(reply.remainingPromiseNanos());
       case PeerReply.HeartbeatReply reply ->
           ConfigurationFormat.writeId(out, reply.configurationId());
-      case PeerReply.PreVoteReply reply -> {}
-      case PeerReply.TimeoutNowReply reply -> {}
+      case PeerReply.PreVoteReply _ -> {}
+      case PeerReply.TimeoutNowReply _ -> {}
     }
   }
 
@@ -72,10 +72,10 @@ final class MessageWriter {
         ConfigurationFormat.writeId(out, request.basedOn());
         out.writeLong(request.timeoutNanos());
       }
-      case ControlRequest.StatusRequest request -> {}
-      case ControlRequest.PeersRequest request -> {}
-      case ControlRequest.ResignRequest request -> {}
-      case ControlRequest.ResetRequest request -> {}
+      case ControlRequest.StatusRequest _ -> {}
+      case ControlRequest.PeersRequest _ -> {}
+      case ControlRequest.ResignRequest _ -> {}
+      case ControlRequest.ResetRequest _ -> {}
     }
   }
 

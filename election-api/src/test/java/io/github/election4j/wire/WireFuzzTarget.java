@@ -56,9 +56,7 @@ public final class WireFuzzTarget {
     elsewhere.put(bytes).position(2).limit(2 + bytes.length);
     try {
       Message message = CODEC.decode(bytes);
-      // A status reply has a second, older format, which the codec decodes but never encodes.
-      boolean status = message instanceof ControlReply.StatusReply;
-      require(status || Arrays.equals(bytes, CODEC.encode(message)), bytes);
+      require(Arrays.equals(bytes, CODEC.encode(message)), bytes);
       require(message.equals(CODEC.decode(elsewhere)), bytes);
       require(elsewhere.position() == 2, bytes);
     } catch (WireFormatException fault) {

@@ -195,7 +195,7 @@ class ShardsLifeProcessTest {
     try (ElectionImage process = launch(id, command)) {
       // Wait here first, because a membership change prints nothing for a long time, and awaitEnd()
       // would treat the silence as a hang.
-      assertTrue(process.process().waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS), command);
+      assertTrue(process.process().waitFor(TIMEOUT), command);
       return process.awaitEnd();
     }
   }

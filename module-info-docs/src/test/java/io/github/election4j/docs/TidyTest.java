@@ -176,9 +176,12 @@ class TidyTest {
       return super.visitClass(type, null);
     }
 
+    /**
+     * The core promises to lock only with {@code java.util.concurrent}, and one style is enough.
+     */
     @Override
     public Void visitSynchronized(SynchronizedTree block, Void nothing) {
-      refuse(main, block, "is synchronized, where virtual threads cannot wait");
+      refuse(main, block, "is synchronized; use ReentrantLock");
       return super.visitSynchronized(block, null);
     }
 

@@ -235,7 +235,7 @@ public final class LocalCluster implements AutoCloseable {
       histories().forEach(history -> history.forget(id));
       return;
     }
-    process.waitFor(EXIT_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+    process.waitFor(EXIT_TIMEOUT);
     throw new IOException(
         "member %s exited unexpectedly with status %d: %s"
             .formatted(
@@ -273,8 +273,8 @@ public final class LocalCluster implements AutoCloseable {
 
   private static void awaitEndOrKill(Process process) {
     try {
-      if (!process.waitFor(EXIT_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
-        process.destroyForcibly().waitFor(EXIT_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+      if (!process.waitFor(EXIT_TIMEOUT)) {
+        process.destroyForcibly().waitFor(EXIT_TIMEOUT);
       }
     } catch (InterruptedException noTimeLeft) {
       process.destroyForcibly();

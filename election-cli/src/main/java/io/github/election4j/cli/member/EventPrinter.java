@@ -142,7 +142,7 @@ final class EventPrinter implements ElectionListener {
         leader = elected.leader().map(Leader::id);
         print(at, EventKind.LEADER_ELECTED, term);
       }
-      case ElectionEvent.LeadershipGained gained ->
+      case ElectionEvent.LeadershipGained _ ->
           print(at, EventKind.LEADERSHIP_GAINED, term, "lease", lease().map(SettingValues::text));
       case ElectionEvent.LeadershipLost lost ->
           print(at, EventKind.LEADERSHIP_LOST, term, "reason", lost.reason());

@@ -30,7 +30,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,7 +144,7 @@ class ClusterProcessTest {
     Process process = cluster.release(leader.leader());
     process.destroy();
     takeUntil(() -> !cluster.history(LocalCluster.GROUP).knows(leader.leader()));
-    assertTrue(process.waitFor(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS));
+    assertTrue(process.waitFor(TIMEOUT));
     assertEquals(0, process.exitValue());
     Tenure successor = awaitLeader(cluster.running());
     assertTrue(successor.term() > leader.term(), () -> leader + " then " + successor);

@@ -17,7 +17,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 
@@ -45,7 +44,7 @@ public final class OtherJvm {
   static List<String> run(Class<?> main, int status, String... arguments) throws Exception {
     Process process = start(main, List.of(), arguments);
     try {
-      assertTrue(process.waitFor(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS), "it has not exited");
+      assertTrue(process.waitFor(Await.TIMEOUT), "it has not exited");
       List<String> lines = process.inputReader().lines().toList();
       assertEquals(status, process.exitValue(), lines::toString);
       return lines;

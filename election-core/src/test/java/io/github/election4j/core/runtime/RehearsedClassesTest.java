@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
@@ -82,7 +81,7 @@ class RehearsedClassesTest {
       List<String> said = output.lines().toList();
       assertTrue(said.contains("gained, rehearses false"), said::toString);
       assertEquals(List.of(), said.stream().filter(line -> line.contains("rehearsal-")).toList());
-      assertTrue(process.waitFor(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(process.waitFor(Await.TIMEOUT));
     } finally {
       process.destroyForcibly();
     }

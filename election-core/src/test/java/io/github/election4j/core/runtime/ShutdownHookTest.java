@@ -56,7 +56,7 @@ class ShutdownHookTest {
       List<String> rest = events.lines().filter(line -> line.matches("\\w+")).toList();
       assertTrue(rest.contains("LeadershipLost"), rest::toString);
       assertEquals("Stopped", rest.getLast());
-      assertTrue(process.waitFor(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(process.waitFor(Await.TIMEOUT));
     } finally {
       process.destroyForcibly();
     }

@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -171,7 +170,7 @@ class ShutdownLogTest {
       assertTrue(output.lines().anyMatch(line -> line.endsWith(READY)));
       // destroy() of the process itself would close its output, too.
       assertTrue(process.toHandle().destroy());
-      assertTrue(process.waitFor(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(process.waitFor(Await.TIMEOUT));
       return output.lines().toList();
     } finally {
       process.destroyForcibly();

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -32,7 +31,7 @@ class OwnProcessTest {
     Member self = Member.of("a", FreePorts.nextAddress());
     Process process = PeerProcess.start(program, List.of(options), self, self);
     try (BufferedReader output = process.inputReader()) {
-      assertTrue(process.waitFor(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS), "it has not ended");
+      assertTrue(process.waitFor(Await.TIMEOUT), "it has not ended");
       return String.join("\n", output.lines().toList());
     } finally {
       process.destroyForcibly();

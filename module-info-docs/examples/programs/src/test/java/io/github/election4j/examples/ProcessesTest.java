@@ -133,7 +133,7 @@ class ProcessesTest {
 
       launch(program, "transport.socket", false);
 
-      assertTrue(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS), "the program exits");
+      assertTrue(process.waitFor(PATIENCE), "the program exits");
       assertEquals(1, process.exitValue());
       String errors = Files.readString(folder.resolve("errors"));
       assertTrue(errors.contains("ElectionException: member 'a' has failed"), errors);
