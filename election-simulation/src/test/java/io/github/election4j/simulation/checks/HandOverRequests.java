@@ -58,6 +58,7 @@ public final class HandOverRequests {
   private final String id;
   private final MemberRequests members;
   private final boolean yields;
+  private final long handOverNanos;
   private final long longestNanos;
 
   private Optional<Pending> pending = Optional.empty();
@@ -72,9 +73,9 @@ public final class HandOverRequests {
     this.members = members;
     yields = settings.timing().yieldNanos() > 0;
     long electionNanos = settings.ceiling().maxElectionNanos();
+    handOverNanos = settings.ceiling().handOverNanos();
     // The leader waits for a successor and for its tasks, and may then call each member in vain.
-    longestNanos =
-        2 * settings.ceiling().handOverNanos() + roster.size() * (rpcNanos + electionNanos);
+    longestNanos = 2 * handOverNanos + roster.size() * (rpcNanos + electionNanos);
   }
 
   /** Whether a leader with this view has a request or a reason to hand over. */
@@ -171,7 +172,9 @@ public final class HandOverRequests {
   }
 
   private void requireInProgress(Pending request, Step step) {
-    boolean late = step.nowNanos() - request.sinceNanos > longestNanos;
+    // A resignation that has joined a transfer waits for a successor again when the transfer fails.
+    long secondWaitNanos = request.successor.isPresent() && request.resigns ? handOverNanos : 0;
+    boolean late = step.nowNanos() - request.sinceNanos > longestNanos + secondWaitNanos;
     request.lateTimers += late && step.input() instanceof Input.TimerFired ? 1 : 0;
     require(
         step.leads() && request.lateTimers < MAX_LATE_TIMERS,

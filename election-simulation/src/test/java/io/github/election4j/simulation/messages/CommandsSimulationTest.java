@@ -67,6 +67,14 @@ class CommandsSimulationTest {
         Optional.empty(), new CommandsRun(seed).violation().map(Violation::getMessage), subject);
   }
 
+  @Test
+  @DisplayName("A resignation that has joined a transfer ends, although the leader's disk hangs")
+  void resignationAfterFailedTransfer() {
+    assertEquals(
+        Optional.empty(),
+        new CommandsRun(1799491240816025L).violation().map(Violation::getMessage));
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {2, 4})
   @DisplayName("A run with blocking calls is the same when it is run again with the same seed")
