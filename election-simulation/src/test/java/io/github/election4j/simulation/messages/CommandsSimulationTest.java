@@ -59,20 +59,15 @@ class CommandsSimulationTest {
     "12, the supplier of several groups withdraws a list",
     "78, the supplier of one group withdraws a list",
     "44, a poll falls into a change of priorities that the leader or its successor completes",
-    "28, a successor inherits the replacement of a healthy voter"
+    "28, a successor inherits the replacement of a healthy voter",
+    "1799491240816025, a resignation joins a transfer while the disk of the leader hangs"
   })
-  @DisplayName("syncMembers follows its supplier, and keeps an operator's change")
+  @DisplayName(
+      "Each call ends with a true result, and syncMembers follows its supplier and keeps an"
+          + " operator's change")
   void pinnedSeed(long seed, String subject) {
     assertEquals(
         Optional.empty(), new CommandsRun(seed).violation().map(Violation::getMessage), subject);
-  }
-
-  @Test
-  @DisplayName("A resignation that has joined a transfer ends, although the leader's disk hangs")
-  void resignationAfterFailedTransfer() {
-    assertEquals(
-        Optional.empty(),
-        new CommandsRun(1799491240816025L).violation().map(Violation::getMessage));
   }
 
   @ParameterizedTest
