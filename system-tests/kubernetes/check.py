@@ -22,7 +22,7 @@ POD_LIST_SCENARIOS = {'bootstrap': pod_list.bootstrap, 'outage': pod_list.outage
                       'role': pod_list.role, 'wrong-group': pod_list.wrong_group, 'wrong-secret': pod_list.wrong_secret,
                       'upgrade': pod_list.upgrade, 'fixed-list': pod_list.fixed_list, 'java': pod_list.java, 'comparison': comparison}
 COMMON_SCENARIOS = {'broken-image': Steps.broken_image, 'crash-loop': Steps.crash_loop, 'first-release': Steps.first_release,
-                    'grace': Steps.grace, 'nodes': Steps.nodes, 'spring': Steps.spring,
+                    'grace': Steps.grace, 'rollout': Steps.rollout, 'nodes': Steps.nodes, 'spring': Steps.spring,
                     'persistent-spring': Steps.persistent_spring, 'scaling': Steps.scaling}
 SCENARIOS = POD_LIST_SCENARIOS | COMMON_SCENARIOS
 
@@ -85,7 +85,8 @@ def main():
         failures = steps.run() if plan.statefulset else steps.run([SCENARIOS[each] for each in plan.scenarios])
     except TimeoutError as stuck:
         failures = [str(stuck), *cluster.activity.violations()]
-    failures += cluster.kubelet.faults + steps.misses
+    print(f'{cluster.placement.checks} placements of the voters, {len(cluster.placement.faults)} that depend on one node')
+    failures += cluster.kubelet.faults + cluster.placement.faults + steps.misses
     if failures:
         sys.exit('\n'.join(['FAILED:', *failures]))
     print('The manifest works, and all targets are met.')

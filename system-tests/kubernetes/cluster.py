@@ -8,6 +8,7 @@ from activity import Activity
 from control_plane import ControlPlane, Refused
 from kubelet import CRASHES, Kubelet
 from names import Names
+from placement import NOT_SPREAD, Placement
 from processes import wait_until
 from sandbox import HOST_ADDRESS, JAVA_IMAGE, MISSING_IMAGE, SPRING_IMAGE, Runtime
 from status import PODS
@@ -22,6 +23,8 @@ CALM_SECONDS = 3
 # For how long an operator repeats a command.
 COMMAND_SECONDS = 300
 
+MAX_PERSISTENT_MEMBERS = 4
+
 
 class Cluster:
 
@@ -33,6 +36,15 @@ class Cluster:
         self.kubelet = Kubelet(self.api, runtime)
         self.names = Names(self.api, folder, HOST_ADDRESS, plan.dns_cache)
         self.activity = Activity(runtime.activity)
+        self.placement = Placement(self)
+        self.create_volumes()
+
+    def create_volumes(self):
+        """The scheduler places a pod only when its claim is bound. The stand-in for the kubelet ignores the volume's path."""
+        for number in range(MAX_PERSISTENT_MEMBERS):
+            self.api.call('POST', '/api/v1/persistentvolumes', {
+                'metadata': {'name': f'volume-{number}'},
+                'spec': {'capacity': {'storage': '1Gi'}, 'accessModes': ['ReadWriteOnce'], 'hostPath': {'path': f'/volume-{number}'}}})
 
     def refuses_unrestricted_pod(self):
         """Whether Pod Security refuses the manifest's pod without the fields that only the level `restricted` requires."""
@@ -62,9 +74,8 @@ class Cluster:
         self.api.shell(manual.secret_commands().splitlines()[-1])
 
     def update_secret(self, commands):
-        """Stores the file `next.pem`, which the commands write, in the Secret, and lets it reach the running pods."""
-        self.api.shell(f'{commands}\nkubectl create secret generic report-tls --from-file=cluster.pem=next.pem --dry-run=client --output=json'
-                       ' | kubectl replace --filename=-')
+        """Stores the file `renewed.pem`, which the commands write, in the Secret as the guide does, and lets it reach the running pods."""
+        self.api.shell(f'{commands}\n{manual.secret_update_command()}')
         for pod in self.kubelet.running():
             pod.update_secrets()
 
@@ -200,7 +211,8 @@ class Cluster:
         self.await_answer(name)
 
     def await_answer(self, name):
-        wait_until(f'{name} to answer', lambda: self.succeeds(name, own_command(name, 'health')), interval=2)
+        pod = wait_until(f'{name} to be scheduled', lambda: self.kubelet.pods.get(name))
+        wait_until(f'{name} to answer', lambda: self.succeeds(name, pod.command('health')), interval=2)
 
     def replace_member(self, name):
         """Follows the reference for a pod that has lost its volume. In the page's example, report-0 answers and report-2 is replaced."""
@@ -229,6 +241,7 @@ class Cluster:
             template = deployment['spec']['template']
             service['spec']['selector'] = deployment['spec']['selector']['matchLabels'] = template['metadata']['labels'] = labels
             deployment['spec']['replicas'] = 1
+            exempt_from_placement(deployment)
             container = container_of(deployment)
             container['command'][2:2] = ['--id', name, '--bind', '0.0.0.0:7400', '--state', '/tmp/election']
             container['env'] = [each for each in container['env'] if 'REPLICA' not in each['name'] and 'FOUNDERS' not in each['name']]
@@ -239,6 +252,7 @@ class Cluster:
         wait_until('all pods to be ready, and a leader', self.is_settled, seconds)
         time.sleep(CALM_SECONDS)
         wait_until('all pods to stay ready, and a leader', self.is_settled, seconds)
+        self.placement.check()
 
     def is_settled(self):
         pods = self.kubelet.running()
@@ -248,9 +262,8 @@ class Cluster:
         return all(map(is_rolled_out, workloads)) and len(pods) == sum(each['spec']['replicas'] for each in workloads)
 
 
-def own_command(name, words):
-    """A subcommand for the persistent member in the pod that runs it."""
-    return ['/opt/election/bin/election', *words.split(), '--member', f'{name}=127.0.0.1:7400']
+def exempt_from_placement(workload):
+    workload['spec']['template']['metadata']['annotations'][NOT_SPREAD] = 'true'
 
 
 def container_of(workload):

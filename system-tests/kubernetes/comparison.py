@@ -3,7 +3,7 @@
 import statistics
 import time
 
-from cluster import container_of
+from cluster import container_of, exempt_from_placement
 from pod_list import requests_at_rest
 
 # Longer than the lease of 15 s and the longest pause between two attempts to take it.
@@ -46,7 +46,9 @@ class Contestant:
     def apply(self):
         """The manifest with this program, and with a readiness probe that both programs can have."""
         objects = self.cluster.objects()
-        objects['Role']['rules'] = self.rules or objects['Role']['rules']
+        if self.rules:
+            objects['Role']['rules'] = self.rules
+            exempt_from_placement(objects['Deployment'])
         container = container_of(objects['Deployment'])
         container['command'] = self.command
         container['env'] = [each for each in container['env'] if each['name'] != 'ELECTION_JAVA_OPTIONS']

@@ -1,4 +1,4 @@
-"""The real etcd, API server and controller manager, with authentication, RBAC and Pod Security, and a client for them."""
+"""The real etcd, API server, controller manager and scheduler, with authentication, RBAC and Pod Security, and a client for them."""
 
 import http.client
 import json
@@ -18,7 +18,8 @@ ETCD = 'http://127.0.0.1:2379'
 NAMESPACE = '/api/v1/namespaces/default'
 
 # Without the controllers of nodes, the stand-ins need to send no heartbeats.
-CONTROLLERS = 'deployment,replicaset,statefulset,disruption,endpointslice,serviceaccount,garbagecollector,root-ca-cert-publisher'
+CONTROLLERS = ('deployment,replicaset,statefulset,disruption,endpointslice,serviceaccount,garbagecollector,root-ca-cert-publisher,'
+               'persistentvolume-binder')
 
 # Records each request of a pod once, and no other.
 AUDIT_POLICY = {'apiVersion': 'audit.k8s.io/v1', 'kind': 'Policy', 'omitStages': ['ResponseStarted', 'ResponseComplete', 'Panic'],
@@ -55,6 +56,7 @@ class ControlPlane:
         self.start_server()
         self.start('kube-controller-manager', f'--kubeconfig={folder}/kubeconfig', f'--controllers={CONTROLLERS}',
                    f'--root-ca-file={folder}/ca.pem', '--leader-elect=false', '--secure-port=0')
+        self.start('kube-scheduler', f'--kubeconfig={folder}/kubeconfig', '--leader-elect=false', '--secure-port=0')
         wait_until('the controller manager', lambda: self.call('GET', f'{NAMESPACE}/serviceaccounts/default')
                    and self.call('GET', f'{NAMESPACE}/configmaps/kube-root-ca.crt'))
         self.kubectl('label', 'namespaces', '--all', 'pod-security.kubernetes.io/enforce=restricted')

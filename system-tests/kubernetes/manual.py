@@ -39,6 +39,12 @@ def secret_commands(persistent=False):
     return '\n'.join(lines)
 
 
+def secret_update_command():
+    """The guide's command that stores renewed.pem in the Secret."""
+    [command] = re.findall(r'`(kubectl create secret .*?renewed\.pem.*?)`', page(GUIDE))
+    return command
+
+
 def pod_command(text, pods):
     """The pod and the words of the reference's only `kubectl exec` with this text. `pods` replaces names of the page's example."""
     [line] = (each for each in re.findall(r'(?m)^kubectl exec (.*)', page(REFERENCE)) if text in each)

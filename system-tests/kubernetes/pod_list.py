@@ -6,7 +6,7 @@ import shlex
 import time
 
 import manual
-from cluster import container_of
+from cluster import container_of, exempt_from_placement
 from control_plane import NAMESPACE, SERVICE_HOST, Refused
 from kubelet import CRASHES
 from processes import wait_until
@@ -51,7 +51,7 @@ def bootstrap(steps):
 def status(steps):
     """As by kubectl exec."""
     began, pods = time.time(), steps.cluster.kubelet.running()
-    succeeded = pods[0].container.succeeds(['/opt/election/bin/election', 'status'], 30)
+    succeeded = pods[0].container.succeeds(pods[0].command('status'), 30)
     named = sum(pod.name in pods[0].container.output.read_text() for pod in pods)
     steps.report('election status', began, f'names {named} of {len(pods)} pods', succeeded and named == len(pods))
 
@@ -164,8 +164,8 @@ def wrong_secret(steps):
     cluster = steps.cluster
     steps.take(cluster.apply)
     pods = cluster.kubelet.running()
-    for name, commands in [('another group', manual.block(manual.TLS_GUIDE, '-newkey').replace('cluster.pem', 'next.pem')),
-                           ('a damaged file', 'head -c 900 cluster.pem > next.pem')]:
+    for name, commands in [('another group', manual.block(manual.TLS_GUIDE, '-newkey').replace('cluster.pem', 'renewed.pem')),
+                           ('a damaged file', 'head -c 900 cluster.pem > renewed.pem')]:
         began = time.time()
         cluster.update_secret(commands)
         live, ready = (sum(pod.passes_now(probe) for pod in pods) for probe in ('livenessProbe', 'readinessProbe'))
@@ -173,20 +173,22 @@ def wrong_secret(steps):
         # The readiness probe reads the new file, so its failure shows that the update has arrived.
         steps.report(f'a Secret with {name}', began, f'{live} of 3 pods are live, and {ready} ready; gaps {listed(gaps)}',
                      live == 3 and ready == 0 and cluster.activity.current() and not gaps)
-    renewal = manual.block(manual.TLS_GUIDE, 'renewed.pem') + 'mv renewed.pem next.pem'
-    steps.orderly('renew the certificate', lambda: cluster.update_secret(renewal))
+    steps.orderly('renew the certificate', lambda: cluster.update_secret(manual.block(manual.TLS_GUIDE, 'renewed.pem')))
     steps.within(COMMAND_CRASH_GAP_SECONDS, 'renewed: kill the leader', lambda: cluster.kill(1))
 
 
 def upgrade(steps):
-    """The cluster keeps the manifests of the latest release. Later it runs without TLS, and follows "Switch TLS on" of the TLS guide."""
+    """The cluster begins with the manifests of the latest release. Later it runs without TLS, and follows "Switch TLS on" of the TLS guide."""
     cluster = steps.cluster
-    with_dns = manual.released_objects(cluster.api, manual.DNS_MANIFEST)
+    with_dns, with_list = (manual.released_objects(cluster.api, each) for each in (manual.DNS_MANIFEST, manual.MANIFEST))
     container_of(with_dns['Deployment'])['image'] = PREVIOUS_IMAGE
+    for objects in (with_dns, with_list):
+        exempt_from_placement(objects['Deployment'])
     steps.take(lambda: cluster.apply_objects(with_dns))
-    steps.orderly('from DNS to the list of pods', lambda: cluster.apply_objects(manual.released_objects(cluster.api, manual.MANIFEST)))
+    steps.orderly('from DNS to the list of pods', lambda: cluster.apply_objects(with_list))
     cluster.api.kubectl('delete', 'service/report-peers')
     steps.first_leader('delete the Service; kill all 3', lambda: cluster.kill(3))
+    steps.orderly('to the current manifest', cluster.apply)
     plain, current = cluster.objects(), cluster.objects()
     remove_tls(container_of(plain['Deployment']))
     for name, objects in [('off', plain), ('on', current)]:

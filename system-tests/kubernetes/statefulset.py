@@ -6,7 +6,7 @@ import re
 import time
 
 import manual
-from cluster import STATEFUL_SETS, own_command
+from cluster import STATEFUL_SETS
 from control_plane import Refused, Unavailable
 from processes import wait_until
 from status import PODS
@@ -92,6 +92,8 @@ class StatefulSetSteps:
 
     def grow(self):
         self.repair('report-0')
+        # The manifest requires a node for each member.
+        self.cluster.kubelet.add_node()
         self.api.kubectl('scale', 'statefulset/report', '--replicas=4')
         self.cluster.await_answer('report-3')
         self.expect(not self.pod('report-3').ready, 'a pod is ready before it was added')
@@ -101,8 +103,8 @@ class StatefulSetSteps:
 
     def await_all_voters(self):
         def attempt():
-            name = self.cluster.leader().name
-            return self.cluster.succeeds(name, own_command(name, 'status --all'))
+            leader = self.cluster.leader()
+            return self.cluster.succeeds(leader.name, leader.command('status --all'))
         wait_until('election status --all', attempt, PATIENCE_SECONDS, interval=2)
 
     def may_evict(self, name):

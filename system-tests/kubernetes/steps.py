@@ -106,12 +106,23 @@ class Steps:
             self.within(COMMAND_CRASH_GAP_SECONDS, f'kill {seconds} s into the grace', lambda: self.cluster.kill_during_grace(seconds))
         self.cluster.kubelet.runtime.set_stop_time(USUAL_STOP_SECONDS)
 
+    def rollout(self):
+        """A pod must start more slowly than it stops, as it does here. Otherwise even a wrong manifest gives each node one pod."""
+        self.take(self.apply)
+        self.orderly('rolling update on 3 nodes', self.cluster.update)
+        self.fail_each_node()
+
     def nodes(self):
-        """Each node fails in turn, so one of them has the leader, and one the most voters."""
         self.take(self.apply)
         self.orderly('3 to 9', lambda: self.cluster.scale(9))
-        for node in self.cluster.kubelet.nodes:
-            self.within(COMMAND_CRASH_GAP_SECONDS, f'{node.name} fails, with {node.load()} of 9', lambda: self.outage(node))
+        self.fail_each_node()
+
+    def fail_each_node(self):
+        """Each node fails in turn, so one of them has the leader, and one the most voters."""
+        kubelet = self.cluster.kubelet
+        for node in kubelet.nodes.values():
+            name = f'{node.name} fails, with {len(node.pods())} of {len(kubelet.running())}'
+            self.within(COMMAND_CRASH_GAP_SECONDS, name, lambda: self.outage(node))
 
     def outage(self, node):
         node.fail()
