@@ -6,6 +6,7 @@ package io.github.election4j.simulation.replicas;
 
 import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 import static io.github.election4j.core.testkit.Nanos.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.core.testkit.NodeClock;
 import io.github.election4j.core.testkit.Timeline;
@@ -27,6 +28,9 @@ final class FailureAndClose {
 
   /** By this time, the run has certainly started. */
   private static final long START_NANOS = JOB.tickNanos() + 50 * MILLISECOND;
+
+  /** The time in which a new pod starts, is listed, is admitted and gets its vote. */
+  static final long REPLACEMENT_NANOS = 5 * SECOND;
 
   /** Kubernetes' default time between SIGTERM and SIGKILL. */
   private static final long KILL_NANOS = 30 * SECOND;
@@ -53,12 +57,19 @@ final class FailureAndClose {
     }
   }
 
-  /**
-   * One variant of the story. The times count from the start of the run.
-   *
-   * @param replaced whether a new replica starts when the closing replica gets SIGTERM
-   */
-  record Case(int replicas, boolean replaced, Roles roles, long failureNanos, long closeNanos) {}
+  /** Whether and when a new replica takes the place of the closing replica. */
+  enum Replacement {
+    /** The application scales down. */
+    NONE,
+    /** The new replica starts when the closing replica gets SIGTERM, as when a pod is deleted. */
+    AT_CLOSE,
+    /** The new replica has joined before the run, as in a rollout of the manual's Deployments. */
+    BEFORE_CLOSE
+  }
+
+  /** One variant of the story. The times count from the start of the run. */
+  record Case(
+      int replicas, Replacement replacement, Roles roles, long failureNanos, long closeNanos) {}
 
   /**
    * What the application has experienced.
@@ -92,11 +103,15 @@ final class FailureAndClose {
   Outcome play() {
     run.play(application -> {
       application.pods.scale(wanted);
+      if (variant.replacement() == Replacement.BEFORE_CLOSE) {
+        timeline.at(START_NANOS - REPLACEMENT_NANOS, () -> application.pods.scale(++wanted));
+      }
       timeline.runUntil(START_NANOS - MILLISECOND);
       List<Pod> pods =
           application.pods.all().stream()
               .sorted(Comparator.comparing(pod -> !pod.isLeader()))
               .toList();
+      assertEquals(wanted, pods.stream().filter(Pod::isMember).count(), this::report);
       timeline.at(
           START_NANOS + variant.failureNanos(),
           () -> fail(pods.get(variant.roles().failing), application));
@@ -122,7 +137,7 @@ final class FailureAndClose {
 
   private void close(Pod pod, Application application) {
     pod.terminate(KILL_NANOS, 0);
-    if (!variant.replaced()) {
+    if (variant.replacement() != Replacement.AT_CLOSE) {
       application.pods.scale(--wanted);
     }
   }

@@ -66,7 +66,8 @@
  *
  * <p>In {@code FailureAndClose}, one machine fails and another replica closes, at each pair of
  * moments around a run of a nightly job. The story has the default times, so it shows how long a
- * cluster of three replicas cannot survive a failure after a close, or a close after a failure.
+ * cluster of three replicas cannot survive a failure after a close, or a close after a failure. The
+ * closing replica has no replacement, gets one at its close, or has one that has already joined.
  *
  * <h2>Lists of pods</h2>
  *
