@@ -117,6 +117,25 @@ class BootstrapTest {
     assertFalse(run.wasBeyondReach());
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      longs = {
+        1799491240833798L,
+        1799496802571389L,
+        1799496802575960L,
+        1799496804525590L,
+        1799496804542500L
+      })
+  @DisplayName(
+      "If a majority may bootstrap, two lists can form two clusters when the later election begins"
+          + " before their common member can report the earlier one")
+  void electionBeginsBeforeCommonMemberKnows(long seed) {
+    BootstrapRun run = new BootstrapRun(BootstrapPlan.random(seed), TestSettings.MAJORITY);
+
+    assertEquals(Optional.empty(), run.violation());
+    assertTrue(run.wasBeyondReach());
+  }
+
   private static void runBoth(BootstrapPlan plan) {
     new BootstrapRun(plan, ElectionPlan.ALL_FOUNDERS).run();
     new BootstrapRun(plan, TestSettings.MAJORITY).run();
