@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /**
  * A permit for one call of {@code runJobIfLeader} to use a job name. The caller must invoke either
- * {@link #onRefused}, or {@link #onStarted} and then {@link #onEnded}.
+ * {@link #onRefused}, or {@link #onStarted} and then {@link #onEnded}. If {@code onStarted} throws,
+ * the caller must invoke {@code onRefused}.
  */
 interface NameUse {
   /** Used for a call that has no job name, or whose thread already holds the job name. */

@@ -6,6 +6,7 @@ package io.github.election4j.core.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.JobStatus;
@@ -91,6 +92,17 @@ class ClaimTest extends PlayedTimetable {
     timetable.stop(now());
 
     assertRetracted();
+  }
+
+  @Test
+  @DisplayName("A claim releases the job's name even if its retraction fails with an error")
+  void errorInRetraction() {
+    claim();
+
+    failNextWrite();
+    assertThrows(OutOfMemoryError.class, () -> timetable.stop(now()));
+
+    assertEquals(Optional.empty(), names.ownerOf("job"));
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.github.election4j.core.records.JobRecord;
 import io.github.election4j.core.records.Members;
 import io.github.election4j.core.records.RecordCall;
 import io.github.election4j.core.records.RecordCodec;
+import io.github.election4j.core.records.RecordFile;
 import io.github.election4j.core.records.RecordStore;
 import io.github.election4j.core.records.Replication;
 import io.github.election4j.core.records.TestRecords;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -306,6 +308,20 @@ abstract class PlayedTimetable {
           return after.withNano(0).plusSeconds(1);
         },
         ZoneOffset.UTC);
+  }
+
+  /** Makes the next write of a record throw, as it may with a full heap. */
+  void failNextWrite() {
+    AtomicBoolean isFull = new AtomicBoolean(true);
+    store.restore(
+        new RecordFile() {
+          @Override
+          public void onChanged(Duration interval) {
+            if (isFull.getAndSet(false)) {
+              throw new OutOfMemoryError("for the test");
+            }
+          }
+        });
   }
 
   JobRecord recordOf(String job) {

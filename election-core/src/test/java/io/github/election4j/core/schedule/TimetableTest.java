@@ -12,7 +12,6 @@ import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
 import io.github.election4j.core.records.Members;
 import io.github.election4j.core.records.RecordCodec;
-import io.github.election4j.core.records.RecordFile;
 import io.github.election4j.core.records.TestRecords;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +19,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -195,16 +193,7 @@ class TimetableTest extends PlayedTimetable {
   @DisplayName("A job with a fixed delay runs again after an error in the timetable")
   void fixedDelayAfterError() {
     add("job", delayed(1_000), 5);
-    AtomicBoolean isFull = new AtomicBoolean(true);
-    store.restore(
-        new RecordFile() {
-          @Override
-          public void onChanged(Duration interval) {
-            if (isFull.getAndSet(false)) {
-              throw new OutOfMemoryError("for the test");
-            }
-          }
-        });
+    failNextWrite();
     lead();
     passTo(500);
     lead();
@@ -213,6 +202,22 @@ class TimetableTest extends PlayedTimetable {
     passTo(3_000);
     assertEquals(List.of("job fails for 1", "job recovers"), warnings);
     assertEquals(List.of(0L, 500L, 1_505L, 2_510L), starts("job"));
+  }
+
+  @Test
+  @DisplayName("A job runs again after an error in the claim of a tick")
+  void errorInClaim() {
+    add("job", every(10_000), 5);
+    lead();
+    passTo(9_999);
+    runs.clear();
+
+    failNextWrite();
+    passTo(10_500);
+    assertEquals(List.of(), names.running());
+
+    passTo(20_500);
+    assertEquals(List.of(20_000L), ticks("job"));
   }
 
   @Test
