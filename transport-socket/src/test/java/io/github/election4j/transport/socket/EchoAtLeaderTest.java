@@ -159,8 +159,8 @@ class EchoAtLeaderTest {
 
   @Test
   @DisplayName(
-      "A leader's transport does not mistake its own BEAT frame for an acknowledgement when an"
-          + " older peer echoes the frame back")
+      "A leader's transport does not mistake its own BEAT frame for an acknowledgement when a"
+          + " peer sends the frame back")
   void beatIsNoEcho() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);

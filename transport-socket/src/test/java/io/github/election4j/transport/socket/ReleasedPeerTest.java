@@ -41,10 +41,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Two members of commit 1ba80b3e talk so: a hello each, a heartbeat that was granted, and one that
- * was refused. {@code system-tests/upgrade/run} has whole clusters of both versions.
+ * Replays the recorded bytes of two members: a hello each, a heartbeat that was granted, and one
+ * that was refused. A change of these bytes would break rolling upgrades, which {@code
+ * system-tests/upgrade/run} tests with whole clusters.
  */
-@DisplayName("Wire compatibility with the latest release")
+@DisplayName("Wire compatibility with a recorded conversation")
 class ReleasedPeerTest {
 
   private static final List<String> CALLER =
@@ -87,8 +88,8 @@ class ReleasedPeerTest {
   }
 
   @Test
-  @DisplayName("A member replies with exactly the bytes of the latest release")
-  void answersWithTheReleasedBytes() throws Exception {
+  @DisplayName("A member replies with exactly the recorded bytes")
+  void answersWithTheRecordedBytes() throws Exception {
     Member self = Member.of("b", FreePorts.nextAddress());
     try (Endpoint member = open(self, 7);
         Socket caller =
@@ -140,8 +141,8 @@ class ReleasedPeerTest {
   }
 
   @Test
-  @DisplayName("A member calls a peer with exactly the bytes of the latest release")
-  void callsWithTheReleasedBytes() throws Exception {
+  @DisplayName("A member calls a peer with exactly the recorded bytes")
+  void callsWithTheRecordedBytes() throws Exception {
     try (ServerSocket released = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         Endpoint member = open(Member.of("a", FreePorts.nextAddress()), 5)) {
       Member peer = Member.of("b", "127.0.0.1:" + released.getLocalPort());
