@@ -23,6 +23,8 @@ public enum EnvelopeKind {
   NOT_FOLLOWING(6),
   PROBE(7),
 
+  // InMemoryTransport answers this question for a stopped member. It cannot see the core, so it has
+  // copies of these two codes, and of the byte with which RunningJobsCodec marks a complete list.
   RUNNING_JOBS_QUESTION(8),
   RUNNING_JOBS_ANSWER(9),
 
