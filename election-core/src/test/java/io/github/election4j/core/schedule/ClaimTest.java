@@ -95,14 +95,16 @@ class ClaimTest extends PlayedTimetable {
   }
 
   @Test
-  @DisplayName("A claim releases the job's name even if its retraction fails with an error")
+  @DisplayName("All claims release their jobs' names even if a retraction fails with an error")
   void errorInRetraction() {
+    add("other", every(1_000), 5);
     claim();
+    assertEquals(2, names.running().size());
 
     failNextWrite();
     assertThrows(OutOfMemoryError.class, () -> timetable.stop(now()));
 
-    assertEquals(Optional.empty(), names.ownerOf("job"));
+    assertEquals(List.of(), names.owners().toList());
   }
 
   @Test

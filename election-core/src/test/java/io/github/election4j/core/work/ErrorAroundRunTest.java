@@ -69,7 +69,7 @@ class ErrorAroundRunTest {
   }
 
   @Test
-  @DisplayName("A scheduled run ends even if its end cannot be reported")
+  @DisplayName("A scheduled run ends and releases the job's name even if that cannot be reported")
   void endOfScheduledRun() throws InterruptedException {
     member.holdsThreadsBack = true;
     var _ = work.schedule("job", AT_ONCE, run -> failNext("now"));
@@ -81,6 +81,9 @@ class ErrorAroundRunTest {
     thread.join();
 
     assertNothingRuns();
+    member.stepDown();
+    member.lead(2);
+    assertTrue(work.hasScheduledRuns(), "the job does not start in the next term");
   }
 
   @Test
