@@ -38,13 +38,12 @@ jobs:
           cache: maven
       - uses: ./.github/actions/maven
       # .ci/run installs packages only as root. Some distributions have promtool in the package prometheus.
-      - name: Install PostgreSQL, GnuPG and promtool
+      - name: Install PostgreSQL, GnuPG and Prometheus
         if: matrix.part == 'packaging'
         run: |
           sudo apt-get update -qq
-          sudo apt-get install -y -qq --no-install-recommends postgresql gnupg
-          sudo apt-get install -y -qq --no-install-recommends promtool ||
-            sudo apt-get install -y -qq --no-install-recommends prometheus
+          sudo apt-get install -y -qq --no-install-recommends postgresql gnupg prometheus
+          command -v promtool || sudo apt-get install -y -qq --no-install-recommends promtool
       - run: .ci/run ${{ matrix.part }}
 
   other-systems:
