@@ -6,6 +6,8 @@ package io.github.election4j.examples;
 
 import io.github.election4j.Election;
 import io.github.election4j.Schedule;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -28,15 +30,21 @@ final class JavaReport {
   }
 
   private static void scheduleJobs(Election election) {
-    String pod = System.getenv("HOSTNAME");
     election.schedule(
-        "report",
-        Schedule.fixedDelay(Duration.ofMillis(10)),
-        run -> {
-          Instant now = Instant.now();
-          String mark =
-              "%d.%09d %d %s\n".formatted(now.getEpochSecond(), now.getNano(), run.term(), pod);
-          Files.writeString(ACTIVITY, mark, StandardOpenOption.APPEND);
-        });
+        "report", Schedule.fixedDelay(Duration.ofMillis(10)), run -> mark(run.term()));
+  }
+
+  static void mark(long term) {
+    Instant now = Instant.now();
+    String pod = System.getenv("HOSTNAME");
+    append(ACTIVITY, "%d.%09d %d %s".formatted(now.getEpochSecond(), now.getNano(), term, pod));
+  }
+
+  static void append(Path file, String line) {
+    try {
+      Files.writeString(file, line + "\n", StandardOpenOption.APPEND);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 }

@@ -11,6 +11,7 @@ import pod_list
 from cluster import Cluster
 from comparison import comparison
 from processes import wait_until
+from standby import standby
 from statefulset import StatefulSetSteps
 from steps import Steps
 
@@ -20,14 +21,15 @@ COMMAND_IMAGE = 'election-cli/target/image'
 # Each scenario begins without pods. They run in this order, and `scaling` last: its members with disks begin at term 1.
 POD_LIST_SCENARIOS = {'bootstrap': pod_list.bootstrap, 'outage': pod_list.outage, 'requests': pod_list.requests, 'rotation': pod_list.rotation,
                       'role': pod_list.role, 'wrong-group': pod_list.wrong_group, 'wrong-secret': pod_list.wrong_secret,
-                      'upgrade': pod_list.upgrade, 'fixed-list': pod_list.fixed_list, 'java': pod_list.java, 'comparison': comparison}
+                      'upgrade': pod_list.upgrade, 'fixed-list': pod_list.fixed_list, 'java': pod_list.java, 'standby': standby,
+                      'comparison': comparison}
 COMMON_SCENARIOS = {'broken-image': Steps.broken_image, 'crash-loop': Steps.crash_loop, 'first-release': Steps.first_release,
                     'grace': Steps.grace, 'rollout': Steps.rollout, 'nodes': Steps.nodes, 'spring': Steps.spring,
                     'persistent-spring': Steps.persistent_spring, 'scaling': Steps.scaling}
 SCENARIOS = POD_LIST_SCENARIOS | COMMON_SCENARIOS
 
-# These have an image of their name in target/kubernetes, which run builds.
-WITH_IMAGES = ['spring', 'java', 'comparison']
+# The image in target/kubernetes that a scenario needs, and that run builds.
+IMAGES = {'spring': 'spring', 'persistent-spring': 'spring', 'java': 'java', 'standby': 'java', 'comparison': 'comparison'}
 
 
 def options():
@@ -60,7 +62,7 @@ def options():
 
 def main():
     plan = options()
-    images = {name: f'target/kubernetes/{name}' for name in WITH_IMAGES if any(each.endswith(name) for each in plan.scenarios)}
+    images = {name: f'target/kubernetes/{name}' for scenario, name in IMAGES.items() if scenario in plan.scenarios}
     if plan.list_images:
         print('' if plan.image else 'command', *images)
         return

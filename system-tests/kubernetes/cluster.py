@@ -10,7 +10,7 @@ from kubelet import CRASHES, Kubelet
 from names import Names
 from placement import NOT_SPREAD, Placement
 from processes import wait_until
-from sandbox import HOST_ADDRESS, JAVA_IMAGE, MISSING_IMAGE, SPRING_IMAGE, Runtime
+from sandbox import HOST_ADDRESS, JAVA_IMAGE, MISSING_IMAGE, SPRING_IMAGE, STANDBY_IMAGE, Runtime
 from status import PODS
 
 SERVICE = 'report-peers'
@@ -123,6 +123,16 @@ class Cluster:
         container_of(objects['Deployment'])['image'] = JAVA_IMAGE
         self.apply_objects(objects)
 
+    def apply_standby(self):
+        objects = manual.objects(self.api, manual.STANDBY_MANIFEST)
+        container_of(objects['Deployment'])['image'] = STANDBY_IMAGE
+        self.apply_objects(objects)
+        # This manifest has two Services, so its objects are applied one by one.
+        for each in manual.parse_all(self.api, manual.BALANCER_MANIFEST.read_text()):
+            if each['kind'] == 'Deployment':
+                exempt_from_placement(each)
+            self.apply_objects({each['kind']: each})
+
     def apply_fixed_list(self):
         self.apply_objects(manual.objects(self.api, manual.FIXED_LIST_MANIFEST))
 
@@ -155,6 +165,7 @@ class Cluster:
         self.api.kubectl('delete', 'deployments,statefulsets', '--all')
         wait_until('the pods to end', lambda: not self.kubelet.running())
         self.api.kubectl('delete', 'roles,rolebindings,leases,networkpolicies', '--all')
+        self.api.kubectl('delete', 'services', '--field-selector=metadata.name!=kubernetes')
         self.await_published(0)
 
     def replace_restarted(self):
@@ -263,7 +274,7 @@ class Cluster:
 
 
 def exempt_from_placement(workload):
-    workload['spec']['template']['metadata']['annotations'][NOT_SPREAD] = 'true'
+    workload['spec']['template']['metadata'].setdefault('annotations', {})[NOT_SPREAD] = 'true'
 
 
 def container_of(workload):

@@ -13,6 +13,8 @@ DNS_MANIFEST = MANIFEST.with_name('replicas-dns.yaml')
 FIXED_LIST_MANIFEST = MANIFEST.with_name('replicas-fixed-list.yaml')
 SPRING_MANIFEST = MANIFEST.with_name('spring.yaml')
 JAVA_MANIFEST = MANIFEST.with_name('java.yaml')
+STANDBY_MANIFEST = MANIFEST.with_name('standby.yaml')
+BALANCER_MANIFEST = MANIFEST.with_name('standby-balancer.yaml')
 PERSISTENT_MANIFEST = MANIFEST.with_name('persistent-command.yaml')
 PERSISTENT_SPRING_MANIFEST = MANIFEST.with_name('persistent-spring.yaml')
 
@@ -52,8 +54,8 @@ def pod_command(text, pods):
     return pod, words
 
 
-def parse(api, document):
-    return json.loads(as_json(api, document))
+def parse_all(api, text):
+    return [json.loads(as_json(api, document)) for document in text.split('\n---\n')]
 
 
 @functools.cache
@@ -73,4 +75,4 @@ def released_objects(api, manifest):
 
 
 def by_kind(api, text):
-    return {each['kind']: each for each in (parse(api, document) for document in text.split('\n---\n'))}
+    return {each['kind']: each for each in parse_all(api, text)}

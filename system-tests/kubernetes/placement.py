@@ -25,8 +25,8 @@ class Placement:
 
     def check(self):
         """Does nothing unless the scheduler has placed a pod since the last check, as in a first start, a rollout or a scale-up."""
-        pods = self.cluster.kubelet.running()
-        if len(pods) < MIN_PODS or set(pods) <= self.checked or any(NOT_SPREAD in pod.annotations for pod in pods):
+        pods = [pod for pod in self.cluster.kubelet.running() if NOT_SPREAD not in pod.annotations]
+        if len(pods) < MIN_PODS or set(pods) <= self.checked:
             return
         self.checked = set(pods)
         self.checks += 1
