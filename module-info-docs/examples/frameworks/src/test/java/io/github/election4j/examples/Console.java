@@ -24,10 +24,12 @@ final class Console {
   static final String ROWS = "committed rows: ";
   static final int FINISH = 1;
   static final int HAND_OVER = 2;
+  static final int THROW_ERROR = 3;
   static final String DATABASE = "jdbc:h2:mem:reports;DB_CLOSE_DELAY=-1;DB_CLOSE_ON_EXIT=FALSE";
 
   private static final CompletableFuture<Election> member = new CompletableFuture<>();
   private static final CountDownLatch mayFinish = new CountDownLatch(1);
+  private static volatile boolean throwsError;
 
   private Console() {}
 
@@ -42,6 +44,7 @@ final class Console {
         if (command == HAND_OVER) {
           member.join().eligible(false);
         } else {
+          throwsError = command == THROW_ERROR;
           mayFinish.countDown();
         }
       }
@@ -72,7 +75,7 @@ final class Console {
     }
   }
 
-  /** Inserts a row, and waits until the job may finish or is interrupted. */
+  /** Inserts a row, and waits until the job may finish, must throw, or is interrupted. */
   static void writeReport(DataSource database) throws SQLException, InterruptedException {
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement()) {
@@ -80,6 +83,9 @@ final class Console {
     }
     System.out.println(JOB_BEGINS);
     mayFinish.await();
+    if (throwsError) {
+      throw new NoClassDefFoundError("thrown by the test");
+    }
     System.out.println(JOB_ENDS);
   }
 

@@ -135,9 +135,21 @@ abstract class RecipeContract {
           + " a row in the database")
   void interruptedJob() throws Exception {
     variables.put("ELECTION_TASK_GRACE", "200ms");
+    assertRollsBackAfter(Console.HAND_OVER);
+  }
+
+  @Test
+  @DisplayName(
+      "In the manual's framework example, a job that throws an Error does not leave a row in the"
+          + " database")
+  void jobThrowsError() throws Exception {
+    assertRollsBackAfter(Console.THROW_ERROR);
+  }
+
+  private void assertRollsBackAfter(int command) throws Exception {
     start("");
     await(Console.JOB_BEGINS);
-    send(Console.HAND_OVER);
+    send(command);
     await(Console.ROWS);
     assertTrue(log.toString().contains(Console.ROWS + 0), log::toString);
   }
