@@ -6,6 +6,7 @@ package io.github.election4j.core.driver;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.core.driver.context.GroupListener;
+import io.github.election4j.core.driver.context.LeaseReader;
 import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Effect;
@@ -29,6 +30,7 @@ import java.util.OptionalLong;
  */
 final class LeadershipLifecycle {
 
+  private final LeaseReader lease;
   private final PublishedView view;
   private final LeaderWork work;
   private final EventSink sink;
@@ -42,8 +44,9 @@ final class LeadershipLifecycle {
   private boolean stopped;
 
   LeadershipLifecycle(
-      PublishedView view, LeaderWork work, EventSink sink, GroupListener listener, Clock clock) {
-    this.view = view;
+      LeaseReader lease, LeaderWork work, EventSink sink, GroupListener listener, Clock clock) {
+    this.lease = lease;
+    view = lease.view();
     this.work = work;
     this.sink = sink;
     this.listener = listener;
@@ -109,7 +112,7 @@ final class LeadershipLifecycle {
       case ElectionEvent.LeadershipGained gained -> {
         lose(at, Cause.OVERTAKEN, "another leadership began");
         gainedTerm = OptionalLong.of(gained.term());
-        work.onLeadershipGained(view.leadership(gained.term()));
+        work.onLeadershipGained(lease.leadership(gained.term()));
         dispatch(at, gained, cause, () -> {});
       }
       case ElectionEvent.LeadershipLost lost -> lose(at, cause, lost.reason());

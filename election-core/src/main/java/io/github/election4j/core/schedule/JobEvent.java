@@ -52,7 +52,7 @@ public record JobEvent(Kind kind, String job, Instant tick, String detail) {
     RUN_WITHOUT_RECORD(Level.INFO),
     /** A job was registered after the last tick of its schedule. */
     SCHEDULE_ENDED(Level.INFO),
-    /** A run of an infrequent job has started. */
+    /** A run of a job with a period of an hour or more has started. */
     STARTED(Level.INFO),
     ENDED(Level.INFO);
 

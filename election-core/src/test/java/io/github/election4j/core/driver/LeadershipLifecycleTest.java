@@ -55,7 +55,7 @@ class LeadershipLifecycleTest {
   private final LeaderWork tasks = member.work;
   private final LeadershipLifecycle lifecycle =
       new LeadershipLifecycle(
-          views,
+          member.lease,
           tasks,
           (at, event, beforeListener) -> events.add(event),
           DriverParts.ignoringListener(),
@@ -120,7 +120,7 @@ class LeadershipLifecycleTest {
   @DisplayName(
       "A Leadership object is valid only during its own term, and only until the lease expires")
   void leadershipIsOfOneTerm() {
-    Leadership first = views.leadership(1);
+    Leadership first = member.lease.leadership(1);
     assertFalse(first.isValid());
     publish(leading(1));
     assertEquals(true, first.isValid());

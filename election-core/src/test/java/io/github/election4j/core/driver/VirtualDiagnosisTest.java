@@ -49,12 +49,12 @@ class VirtualDiagnosisTest {
     first.restart();
     first.monitor.sendWarningsTo((topic, message) -> warnings.add(topic));
     cluster.pass(Duration.ofSeconds(2));
-    assertEquals(1, first.monitor.status().missingVoters());
+    assertEquals(1, first.status().missingVoters());
 
     cluster.member("b").restart();
     cluster.pass(Duration.ofSeconds(2));
 
-    ElectionStatus leading = cluster.active().getFirst().monitor.status();
+    ElectionStatus leading = cluster.active().getFirst().status();
     assertEquals(0, leading.missingVoters());
     assertEquals(Optional.empty(), leading.diagnosis());
     assertEquals(List.of(), warnings);
@@ -122,12 +122,12 @@ class VirtualDiagnosisTest {
 
     assertOneWarning("election members replace %1$s %1$s=%1$s".formatted(follower.id()));
     assertTrue(leader.hasUncountedVoter());
-    assertFalse(leader.status().peers().stream().allMatch(PeerStatus::isOfUse));
+    assertFalse(leader.status(term -> 0).peers().stream().allMatch(PeerStatus::isOfUse));
 
     follower.restore(original);
     restart(follower);
     assertFalse(leader.hasUncountedVoter());
-    assertTrue(leader.status().peers().stream().allMatch(PeerStatus::isOfUse));
+    assertTrue(leader.status(term -> 0).peers().stream().allMatch(PeerStatus::isOfUse));
   }
 
   @Test

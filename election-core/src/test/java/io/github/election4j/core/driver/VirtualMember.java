@@ -5,6 +5,7 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionStatus;
 import io.github.election4j.Member;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
@@ -262,6 +263,10 @@ public final class VirtualMember {
   /** A paused member can be active, because it may act on its lease as soon as it resumes. */
   public boolean isActive() {
     return isRunning() && view().isActive(cluster.nowNanos());
+  }
+
+  ElectionStatus status() {
+    return monitor.status(driver.lease()::remainingNanos);
   }
 
   // ---- tasks

@@ -83,14 +83,14 @@ class GroupDriverTest {
     member.pass(HandDrivenGroup.HEARTBEAT);
     Duration left = Duration.ofNanos(member.view().remainingNanos(member.nanoTime()));
     member.passUnnoticed(left);
-    assertFalse(member.parts().view().isActive());
+    assertFalse(member.parts().driver().lease().isActive());
 
     // The earlier time stands for a step that has read the clock before the pause.
     member.passUnnoticed(left.negated());
     member.answer("b", Heartbeat.class, Verdict.GRANTED);
     member.passUnnoticed(left);
 
-    assertFalse(member.parts().view().isActive());
+    assertFalse(member.parts().driver().lease().isActive());
     assertTrue(only(LeadershipLost.class).reason().contains("lease expired"));
     assertEquals(Role.FOLLOWER, member.role());
   }

@@ -166,7 +166,7 @@ class LeaderWorkTest {
 
     long now = platform.nanoTime();
     tasks.view.publish(TestWork.view(Role.LEADER, 1, new Lease(true, now - 2, now - 1)));
-    tasks.executor.execute(() -> tasks.work.onLeadershipGained(tasks.view.leadership(1)));
+    tasks.executor.execute(() -> tasks.work.onLeadershipGained(tasks.lease.leadership(1)));
     tasks.lead(2);
 
     awaitLog("once begins 2");
@@ -453,7 +453,7 @@ class LeaderWorkTest {
     tasks.work.whileLeader(patient("it"));
     settle();
     tasks.view.publish(TestWork.view(Role.CLOSED, 1, Lease.NONE));
-    tasks.executor.execute(() -> tasks.work.onLeadershipGained(tasks.view.leadership(1)));
+    tasks.executor.execute(() -> tasks.work.onLeadershipGained(tasks.lease.leadership(1)));
     settle();
 
     assertFalse(tasks.work.isAnyRunning());

@@ -15,7 +15,10 @@ public enum Counter {
   TIMES_STRETCHED("times-stretched"),
 
   /** How often the member's promise and timeouts ({@link TimesInForce}) were shortened. */
-  TIMES_SHORTENED("times-shortened");
+  TIMES_SHORTENED("times-shortened"),
+
+  /** How often this leader has resumed a lease that had expired in a pause. */
+  LEASES_RESUMED("leases-resumed");
 
   private final String key;
 

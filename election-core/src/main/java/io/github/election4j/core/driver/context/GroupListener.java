@@ -61,6 +61,12 @@ public interface GroupListener {
   void onPause(long nanos, boolean lostLease);
 
   /**
+   * Called when this leader has tried to resume a lease that had expired in a pause of about {@code
+   * pauseNanos}. {@code resumed} is the verdict.
+   */
+  default void onResumptionEnded(long pauseNanos, boolean resumed) {}
+
+  /**
    * Called when the reasons for which the member may not lead have changed. {@code reasons} is
    * empty if the member is eligible.
    */

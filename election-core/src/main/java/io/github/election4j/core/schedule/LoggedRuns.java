@@ -13,10 +13,10 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Logs the start and the end of each run of an infrequent job, so that an operator can see in the
- * log whether a nightly job has run. Not thread-safe.
+ * Logs the start and the end of each run of a job whose period is an hour or more, so that an
+ * operator can see in the log whether a nightly job has run. Not thread-safe.
  */
-final class InfrequentRuns {
+final class LoggedRuns {
   private static final Duration MIN_PERIOD = Duration.ofHours(1);
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -34,7 +34,7 @@ final class InfrequentRuns {
   private long second;
   private int runsInSecond;
 
-  InfrequentRuns(RunLog log) {
+  LoggedRuns(RunLog log) {
     this.log = log;
   }
 

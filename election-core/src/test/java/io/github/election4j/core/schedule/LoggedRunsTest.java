@@ -11,12 +11,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The log of infrequent runs")
-class InfrequentRunsTest extends PlayedTimetable {
+@DisplayName("The log of the starts and ends of runs")
+class LoggedRunsTest extends PlayedTimetable {
 
   @Test
   @DisplayName("The start and end of a run are logged only for jobs that run at most once an hour")
-  void logsInfrequentRuns() {
+  void logsRuns() {
     wallOffset = 3_600_000 - 10;
     add("hourly", every(3_600_000), 1_500);
     add("frequent", every(1_800_000), 1_500);
