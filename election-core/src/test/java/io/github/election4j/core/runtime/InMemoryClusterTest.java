@@ -38,6 +38,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,29 @@ class InMemoryClusterTest {
 
       assertTrue(second.term() > first.term());
       assertFalse(cluster.member(first.id()).isLeader());
+    }
+  }
+
+  @Test
+  @Tag("real-time")
+  @DisplayName("The documented example's timeout suffices even during a run of a daily job")
+  void cutOffDuringInfrequentRun() throws Exception {
+    try (InMemoryCluster cluster = InMemoryCluster.of(3)) {
+      Schedule daily = Schedule.fixedDelay(Duration.ofDays(1));
+      for (Election member : cluster.members()) {
+        member.schedule("report", daily, _ -> new CountDownLatch(1).await());
+      }
+      Await.until(
+          "all members have the run on record",
+          () ->
+              cluster.members().stream()
+                  .allMatch(member -> member.jobs().getFirst().running().isPresent()));
+      Leader first = cluster.awaitLeader(PATIENCE);
+
+      cluster.network().isolate(first.id());
+      Leader second = cluster.awaitLeaderOtherThan(first.id(), Duration.ofSeconds(10));
+
+      assertTrue(second.term() > first.term());
     }
   }
 

@@ -14,9 +14,13 @@ public final class TestLeases {
 
   /** Returns a reader for which each expiry is final, so that it never waits. */
   public static LeaseReader of(PublishedView view) {
+    return of(view, ResumptionRule.NEVER);
+  }
+
+  public static LeaseReader of(PublishedView view, ResumptionRule rule) {
     ManualPlatform unused = new ManualPlatform();
     MemberLog log = new MemberLog("default", "a", () -> 0);
     return new LeaseReader(
-        view, ResumptionRule.NEVER, new SerialExecutor(unused.newScheduler(), log), unused);
+        view, rule, new SerialExecutor(unused.newScheduler(), log), unused);
   }
 }
