@@ -28,9 +28,10 @@ class LatencyWarningsTest {
           + " to 1 s.";
 
   private long now;
+  private boolean isPause;
   private final List<String> warnings = new ArrayList<>();
   private final LatencyWarnings lateness =
-      new LatencyWarnings(FIXED, () -> now, (topic, message) -> warnings.add(message));
+      new LatencyWarnings(FIXED, () -> now, _ -> isPause, (topic, message) -> warnings.add(message));
 
   private void haveStarted() {
     assertEquals(Optional.empty(), warned(() -> lateness.onTimerLate(millis(900))));
@@ -150,7 +151,7 @@ class LatencyWarningsTest {
 
   private LatencyWarnings started(MachineSettings settings) {
     LatencyWarnings latency =
-        new LatencyWarnings(settings, () -> now, (topic, message) -> warnings.add(message));
+        new LatencyWarnings(settings, () -> now, _ -> isPause, (topic, message) -> warnings.add(message));
     now += LatencyWarnings.START_NANOS + 1;
     return latency;
   }
@@ -159,7 +160,7 @@ class LatencyWarningsTest {
   @DisplayName("A slow disk write causes a warning only after the member has finished starting")
   void writesOfStart() {
     LatencyWarnings fresh =
-        new LatencyWarnings(FIXED, () -> now, (topic, message) -> warnings.add(message));
+        new LatencyWarnings(FIXED, () -> now, _ -> isPause, (topic, message) -> warnings.add(message));
     assertEquals(Optional.empty(), warned(() -> fresh.onWriteEnded(millis(900))));
     assertEquals(Optional.empty(), warned(() -> fresh.onWritePending(millis(900))));
     now += LatencyWarnings.START_NANOS + 1;
@@ -225,5 +226,23 @@ class LatencyWarningsTest {
             .orElseThrow();
 
     assertTrue(advice.contains("'Surviving a pause' in the manual's settings.md"), advice);
+  }
+
+  @Test
+  @DisplayName("A timer, reply or write that is late because of a resumption causes no warning")
+  void spansResumption() {
+    haveStarted();
+    List<Runnable> delays =
+        List.of(
+            () -> lateness.onTimerLate(millis(3_000)),
+            () -> lateness.onReplyLate("b", millis(3_000)),
+            () -> lateness.onWritePending(millis(3_000)),
+            () -> lateness.onWriteEnded(millis(5_000)));
+
+    isPause = true;
+    delays.forEach(delay -> assertEquals(Optional.empty(), warned(delay)));
+
+    isPause = false;
+    delays.forEach(delay -> assertTrue(warned(delay).isPresent()));
   }
 }
