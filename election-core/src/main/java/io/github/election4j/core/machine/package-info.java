@@ -22,7 +22,8 @@
  *   <li><b>Election:</b> {@code Campaign}, {@code Voter}, {@code Terms}, {@code Rank}, {@code
  *       LeaderContact}.
  *   <li><b>Lease:</b> {@code Lease}, {@code Promises}, {@code LeaderDuties}, {@code Quorum}, {@code
- *       ProgressTracker}, {@code LeaseRenewal}, {@code RepetitionRules}.
+ *       ProgressTracker}, {@code LeaseRenewal}, {@code RepetitionRules}, {@code Tenure}. {@code
+ *       LeaderDuties.onPaused} begins the resumption of a lease that has expired in a pause.
  *   <li><b>End of a leadership:</b> {@code HandOver}, {@code StepDown}, {@code Succession}.
  *   <li><b>Members:</b> {@code Reconfiguration*}, {@code ConfigurationInstaller}, {@code
  *       ReplicaRules}, {@code Recovery}.
