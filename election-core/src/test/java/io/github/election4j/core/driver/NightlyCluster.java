@@ -98,7 +98,9 @@ final class NightlyCluster {
     return groups.get(index);
   }
 
-  /** Returns when the first {@code running} groups are in a run of a daily job, which never ends. */
+  /**
+   * Returns when the first {@code running} groups are in a run of a daily job, which never ends.
+   */
   void beginRuns(int running) {
     Schedule daily = Schedule.daily(LocalTime.MIDNIGHT.plus(TICK), ZoneOffset.UTC);
     groups.subList(0, running).forEach(members -> schedule(members, NIGHTLY, daily));

@@ -31,7 +31,8 @@ class LatencyWarningsTest {
   private boolean isPause;
   private final List<String> warnings = new ArrayList<>();
   private final LatencyWarnings lateness =
-      new LatencyWarnings(FIXED, () -> now, _ -> isPause, (topic, message) -> warnings.add(message));
+      new LatencyWarnings(
+          FIXED, () -> now, _ -> isPause, (topic, message) -> warnings.add(message));
 
   private void haveStarted() {
     assertEquals(Optional.empty(), warned(() -> lateness.onTimerLate(millis(900))));
@@ -151,7 +152,8 @@ class LatencyWarningsTest {
 
   private LatencyWarnings started(MachineSettings settings) {
     LatencyWarnings latency =
-        new LatencyWarnings(settings, () -> now, _ -> isPause, (topic, message) -> warnings.add(message));
+        new LatencyWarnings(
+            settings, () -> now, _ -> isPause, (topic, message) -> warnings.add(message));
     now += LatencyWarnings.START_NANOS + 1;
     return latency;
   }
@@ -160,7 +162,8 @@ class LatencyWarningsTest {
   @DisplayName("A slow disk write causes a warning only after the member has finished starting")
   void writesOfStart() {
     LatencyWarnings fresh =
-        new LatencyWarnings(FIXED, () -> now, _ -> isPause, (topic, message) -> warnings.add(message));
+        new LatencyWarnings(
+            FIXED, () -> now, _ -> isPause, (topic, message) -> warnings.add(message));
     assertEquals(Optional.empty(), warned(() -> fresh.onWriteEnded(millis(900))));
     assertEquals(Optional.empty(), warned(() -> fresh.onWritePending(millis(900))));
     now += LatencyWarnings.START_NANOS + 1;

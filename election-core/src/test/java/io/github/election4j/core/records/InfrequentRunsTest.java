@@ -134,7 +134,8 @@ class InfrequentRunsTest {
     String delayed = ScheduleText.of(Schedule.fixedDelay(time)) + ", after PT2H";
 
     store.write(running("periodic", time, 1), 1);
-    store.write(JobRecord.of("delayed", delayed, TICK, Optional.empty()).started(start(TICK, 2)), 2);
+    store.write(
+        JobRecord.of("delayed", delayed, TICK, Optional.empty()).started(start(TICK, 2)), 2);
 
     assertEquals(isInfrequent ? List.of(1L, 2L) : List.of(), terms());
   }

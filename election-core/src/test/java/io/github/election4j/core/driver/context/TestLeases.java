@@ -20,7 +20,6 @@ public final class TestLeases {
   public static LeaseReader of(PublishedView view, ResumptionRule rule) {
     ManualPlatform unused = new ManualPlatform();
     MemberLog log = new MemberLog("default", "a", () -> 0);
-    return new LeaseReader(
-        view, rule, new SerialExecutor(unused.newScheduler(), log), unused);
+    return new LeaseReader(view, rule, new SerialExecutor(unused.newScheduler(), log), unused);
   }
 }
