@@ -19,7 +19,6 @@ import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.Role;
 import io.github.election4j.core.app.TestThreads;
-import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.driver.context.SerialExecutor;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.Lease;
@@ -51,7 +50,6 @@ class LeadershipLifecycleTest {
   private final TestWork member =
       new TestWork(clock, fixture, Duration.ofHours(1), inputs::add, event -> {});
   private final SerialExecutor executor = member.executor;
-  private final PublishedView views = member.view;
   private final LeaderWork tasks = member.work;
   private final LeadershipLifecycle lifecycle =
       new LeadershipLifecycle(
