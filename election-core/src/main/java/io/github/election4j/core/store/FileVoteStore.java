@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Keeps the vote record of one election in a directory (design, section 9), which all elections of
+ * Keeps the vote record of one election in a directory (design, section 13), which all elections of
  * the process may share. If the vote file was deleted, the store refuses to open, because the
  * member could vote twice.
  */

@@ -23,7 +23,7 @@ import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Saves the records of all elections that share a vote file. Records that arrive during one fsync
- * are written together by the next (design, section 9 rule 6, Several elections).
+ * are written together by the next (design, section 13 rule 6, Several elections).
  *
  * <p>{@link #save} may be called by any thread. All other methods run on the disk executor.
  */

@@ -210,7 +210,8 @@ class RestartTest {
 
   @Test
   @DisplayName(
-      "Design, section 9: a node fails, and reports the reason, if a write to its vote store fails")
+      "Design, section 13: a node fails, and reports the reason, if a write to its vote store"
+          + " fails")
   void storeFails() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(1);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Removal of retired groups from a vote file (design, section 9)")
+@DisplayName("Removal of retired groups from a vote file (design, section 13)")
 final class RetiredVotesTest {
 
   private static final Path PATH = Path.of("votes");
