@@ -19,6 +19,13 @@ import java.util.concurrent.ExecutionException;
  * engine then needs no thread for each request that it sends. The thread that creates a heartbeat
  * can also write it to the network, and the thread that reads the reply can also deliver the reply.
  *
+ * <p><b>Do not read the lease on the transport's own threads, or under its locks.</b> After a
+ * pause, {@link io.github.election4j.Election#isLeader()}, {@code isValid()}, {@code status()},
+ * {@code health()} and the other methods that read the lease wait for replies that the transport
+ * must deliver. That includes the lease of another election that shares these threads. Such a call
+ * would block those replies, and the leader's runs would be interrupted. {@code leader()} never
+ * waits.
+ *
  * <p>This interface is optional: a plain {@link Transport} is sufficient for leader election. The
  * rules that {@link #peersChanged} and {@link #close} specify for calls also apply to requests sent
  * with {@link #send}.
