@@ -58,7 +58,7 @@ class BatchConfiguration {
     return chunk -> {
       fence.acquire(BatchReport.NAME, term);
       // The session of a paused leader must last until the next leader has recovered the execution.
-      jdbc.execute("SET LOCAL idle_in_transaction_session_timeout = '45s'");
+      jdbc.execute("SET LOCAL idle_in_transaction_session_timeout = '50s'");
       chunk.forEach(part -> jdbc.update(INSERT, BatchReport.NAME, day, part));
     };
   }

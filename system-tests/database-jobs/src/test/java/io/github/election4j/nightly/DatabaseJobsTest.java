@@ -86,18 +86,18 @@ class DatabaseJobsTest {
 
   @Test
   @DisplayName(
-      "The rows are right if the leader pauses beyond its lease, and resumes during the repetition")
+      "The rows are right if the leader is replaced in a pause, and wakes during the repetition")
   void pause() throws IOException {
     Replica old = startAndBlockLeader();
     old.signal("STOP");
     Replica next = awaitSuccessor(old);
     database.unblock(old.number());
-    resumeAndAssertRows(old, next);
+    wakeAndAssertRows(old, next);
   }
 
   /** The pauses end before and after Batch's recovery, but both before its session's timeout. */
   @ParameterizedTest
-  @ValueSource(ints = {33, 41})
+  @ValueSource(ints = {38, 46})
   @DisplayName("The rows are right if the leader pauses between two statements of a transaction")
   void idlePause(int seconds) throws IOException {
     Replica old = startAndBlockLeader();
@@ -105,18 +105,18 @@ class DatabaseJobsTest {
     database.unblock(old.number());
     Await.holdsFor(
         Duration.ofSeconds(seconds), "the leader is paused", old.process()::isAlive, old::log);
-    resumeAndAssertRows(old, awaitSuccessor(old));
+    wakeAndAssertRows(old, awaitSuccessor(old));
   }
 
   @Test
-  @DisplayName("The rows are right if the leader resumes only after the repetition has ended")
+  @DisplayName("The rows are right if the leader wakes only after the repetition has ended")
   void longPause() throws IOException {
     Replica old = startAndBlockLeader();
     old.signal("STOP");
     database.unblock(old.number());
     Replica next = awaitSuccessor(old);
     RECIPES.forEach(next::awaitEnd);
-    resumeAndAssertRows(old, next);
+    wakeAndAssertRows(old, next);
   }
 
   @Test
@@ -149,7 +149,7 @@ class DatabaseJobsTest {
   }
 
   @Test
-  @DisplayName("The rows are right if the leader never resumes, and its connections stay open")
+  @DisplayName("The rows are right if the leader never wakes, and its connections stay open")
   void deadMachine() throws IOException {
     Replica old = startAndBlockLeader();
     old.signal("STOP");
@@ -219,7 +219,7 @@ class DatabaseJobsTest {
     return candidates.stream().filter(hasStartedRun).findFirst().orElseThrow();
   }
 
-  private void resumeAndAssertRows(Replica old, Replica next) throws IOException {
+  private void wakeAndAssertRows(Replica old, Replica next) throws IOException {
     old.signal("CONT");
     Stream.concat(RECIPES.stream(), CONTROLS.stream())
         .forEach(job -> assertEquals("INTERRUPTED", old.awaitEnd(job), old::log));

@@ -37,7 +37,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class LateRowsTest {
   private static final int REPLICAS = 3;
   private static final int PARTS = 100;
-  private static final Duration PAUSE = Duration.ofSeconds(4);
+
+  /** Outlasts the followers' wait, but not the next leader's wait for the old run. */
+  private static final Duration PAUSE = Duration.ofSeconds(12);
 
   /** How long the old run lasts after the pause, so that it must be reported as running. */
   private static final Duration REST_OF_RUN = Duration.ofSeconds(2);
@@ -52,7 +54,7 @@ class LateRowsTest {
   }
 
   @Test
-  @DisplayName("The old run writes no late row after its leader has paused for 4 s")
+  @DisplayName("The old run writes no late row after its leader has paused for 12 s")
   void pause(@TempDir Path folder) throws Exception {
     server = new Server(folder);
     database = new ReportDatabase(server);

@@ -39,7 +39,7 @@ public final class Worker {
 
   /**
    * Longer than the driver's connect timeout, so two members without a route to the database do not
-   * hand over to each other for ever. It does not grow, so work resumes soon after an outage.
+   * hand over to each other for ever. It does not grow, so work continues soon after an outage.
    */
   private static final Duration INELIGIBLE = Duration.ofSeconds(15);
 
