@@ -20,9 +20,12 @@ public interface ScheduledJob {
    * <p>Begin and commit a transaction inside this method, because a hand-over does not wait for
    * work on other threads.
    *
-   * <p>Do not let a worker thread call {@link System#exit} while the run waits for that thread. The
-   * run then counts as interrupted and not as a crash, so {@link Schedule#atLeastOnceWithin}
-   * repeats it on each later leader. Throw an exception instead.
+   * <p>Do not let a worker thread or a handler of fatal errors call {@link System#exit}; throw an
+   * exception instead. A run that then throws, or waits for that thread, counts as interrupted and
+   * not as a crash. So the limit of three starts does not apply, and {@link
+   * Schedule#atLeastOnceWithin} repeats the run on each later leader until its time has passed. To
+   * stop the repetitions sooner, restart the members with the job switched off or without that
+   * option.
    *
    * @param run the term and the scheduled time of this run; never null
    * @throws Exception if the run fails. The exception is logged at ERROR and counted in {@link

@@ -30,6 +30,12 @@ import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
  * <p>A <em>hosted</em> member has a transport that may depend on any server or broker client of the
  * context. Such a member counts as reachable only after all of them have started, and closes before
  * any of them stops, because a closing member must still answer requests.
+ *
+ * <p>A context starts its servers after the member, so this class holds a hosted member's contact
+ * wait (design, section 5 rule 12) until they have started. The wait begins again when the
+ * application is ready, because a runner may have started a server. After a pause of the context,
+ * the wait begins in the highest phase, and again when the context has started, so a server of that
+ * phase must start within one wait.
  */
 final class ElectionLifecycle
     implements ApplicationListener<ApplicationEvent>, Ordered, SmartLifecycle {
