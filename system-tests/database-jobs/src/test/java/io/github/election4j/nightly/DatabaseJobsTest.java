@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each test blocks all jobs of the leader inside a transaction, replaces that leader, and checks
+ * Each test blocks all jobs of the leader inside a transaction, pauses or replaces that leader, and checks
  * the rows. Controls without the guards run in the same processes. Their wrong rows show that the
  * event is harmful.
  */
@@ -93,6 +93,32 @@ class DatabaseJobsTest {
     Replica next = awaitSuccessor(old);
     database.unblock(old.number());
     wakeAndAssertRows(old, next);
+  }
+
+  @Test
+  @DisplayName(
+      "The runs finish in their first term after a pause of 6 s inside a transaction, and a fenced"
+          + " poller continues")
+  void resumedLease() throws IOException {
+    database.jdbc.execute("CREATE TABLE poll (term bigint)");
+    database.jdbc.update("INSERT INTO fence (job, term) VALUES (?, 0)", FencedPoller.NAME);
+    Replica leader = startAndBlockLeader("-Dpoller=true");
+
+    leader.signal("STOP");
+    database.unblock(leader.number());
+    Await.holdsFor(
+        Duration.ofSeconds(6), "the leader is paused", leader.process()::isAlive, leader::log);
+    int pollsBefore = count("count(*)");
+    leader.signal("CONT");
+
+    assertRows(leader, List.of());
+    leader.awaitLog("It has resumed its lease");
+    Await.until("the poller continues", () -> count("count(*)") > pollsBefore + 1, leader::log);
+    assertEquals(1, count("count(DISTINCT term)"), leader::log);
+  }
+
+  private int count(String polls) {
+    return database.jdbc.queryForObject("SELECT " + polls + " FROM poll", Integer.class);
   }
 
   /** The pauses end before and after Batch's recovery, but both before its session's timeout. */
