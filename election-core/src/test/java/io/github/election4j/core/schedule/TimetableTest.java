@@ -205,6 +205,23 @@ class TimetableTest extends PlayedTimetable {
   }
 
   @Test
+  @DisplayName("A fixed delay begins again after a run by hand that was interrupted")
+  void delayAfterInterruptedCall() {
+    add("job", delayed(1_000), 5);
+    lead();
+    passTo(500);
+    StartedRun call = acquireCall("job");
+    timetable.onCallStarted(call);
+    passTo(1_500);
+
+    timetable.onRunEnded(call, JobStatus.Outcome.INTERRUPTED, now());
+    pollAt = time;
+    passTo(3_000);
+
+    assertEquals(List.of(0L, 2_500L), starts("job"));
+  }
+
+  @Test
   @DisplayName("A job runs again after an error in the claim of a tick")
   void errorInClaim() {
     add("job", every(10_000), 5);
