@@ -35,9 +35,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each test blocks all jobs of the leader inside a transaction, pauses or replaces that leader, and checks
- * the rows. Controls without the guards run in the same processes. Their wrong rows show that the
- * event is harmful.
+ * Each test blocks all jobs of the leader inside a transaction, pauses or replaces that leader, and
+ * checks the rows. Controls without the guards run in the same processes. Their wrong rows show
+ * that the event is harmful.
  */
 @DisplayName("The manual's Spring jobs, in three processes on PostgreSQL")
 class DatabaseJobsTest {
