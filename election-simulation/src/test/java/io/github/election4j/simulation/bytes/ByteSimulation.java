@@ -6,6 +6,7 @@ package io.github.election4j.simulation.bytes;
 
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.simulation.checks.Resumptions;
 import io.github.election4j.simulation.replicas.ReplicaPlan;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -63,6 +64,7 @@ public final class ByteSimulation implements LongFunction<SeedOutcome> {
         run.now(),
         run.timeline().happened(),
         leaderships.getAsInt(),
+        run.resumptions().count(Resumptions.Kind.ANY),
         violation,
         report);
   }

@@ -10,11 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.checks.LongSearch;
+import io.github.election4j.simulation.checks.Resumptions;
 import io.github.election4j.simulation.checks.Stretches;
 import io.github.election4j.simulation.checks.Summary;
 import io.github.election4j.simulation.replicas.ReplicaPlan;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -78,6 +80,30 @@ class ByteSimulationTest {
     }
     assertEquals(Set.of(), rare, "no run had enough of these");
     assertTrue(anyFixed, "no run had fixed times only");
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName(
+      "The byte-level simulation resumes leases, also during a change of members and with volatile"
+          + " votes")
+  void reachResumptions() {
+    Resumptions resumptions = new Resumptions();
+    for (long seed = 1; seed <= THOROUGH_SEEDS && !resumptions.rarerThan(2).isEmpty(); seed++) {
+      RunContext run = RunContext.of(seed);
+      if (run.plan().hasLongRuns()) {
+        new HostCluster(run).run();
+        resumptions.addAll(run.resumptions());
+      }
+    }
+    assertEquals(List.of(), resumptions.rarerThan(2), resumptions::toString);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("A lease may resume after late replies have moved its end without renewing it")
+  void resumeAfterLateReplies() {
+    requireNoViolation(runner -> runner.replay(1277, 1, outcome -> {}));
   }
 
   @Test

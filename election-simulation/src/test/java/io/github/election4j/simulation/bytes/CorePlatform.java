@@ -9,6 +9,7 @@ import static io.github.election4j.core.testkit.Nanos.SECOND;
 import io.github.election4j.core.platform.DiskExecutor;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
+import io.github.election4j.core.testkit.Invariant;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -99,6 +100,12 @@ final class CorePlatform implements Platform, Scheduler {
   @Override
   public Thread newVirtualThread(String name, Runnable body) {
     return newPlatformThread(name, body);
+  }
+
+  @Override
+  public void park(long nanos) {
+    run.findings().report(Invariant.TIME_GOES_ON, "a simulated thread waits for a verdict");
+    throw new UnsupportedOperationException("a task blocks; expected no wait");
   }
 
   @Override

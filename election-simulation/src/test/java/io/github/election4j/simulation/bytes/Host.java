@@ -16,6 +16,7 @@ import io.github.election4j.internal.engine.ElectionPlan;
 import io.github.election4j.simulation.bytes.network.NameService;
 import io.github.election4j.simulation.bytes.network.Network;
 import io.github.election4j.simulation.bytes.network.TransportPlatform;
+import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -145,7 +146,10 @@ public final class Host {
     group
         .ballots()
         .onLoaded(self.id(), loaded.map(VoteRecord::ballot).orElse(VoteRecord.Ballot.NONE));
-    long identity = NodeIdentity.identityOf(parts.core().nextSecret());
+    long identity =
+        run.plan().hasVolatileVotes()
+            ? ConfigurationMember.VOLATILE_IDENTITY
+            : NodeIdentity.identityOf(parts.core().nextSecret());
     ElectionMachine machine =
         new ElectionMachine(
             new NodeIdentity(self, 1, identity),

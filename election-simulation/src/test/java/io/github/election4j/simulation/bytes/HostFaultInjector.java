@@ -95,7 +95,11 @@ final class HostFaultInjector {
    */
   private void stretchTimes() {
     long nanos = dice.between(1, 2 + run.plan().longestStretchNanos() / 8);
-    dice.oneOf(hosts).running().ifPresent(parts -> parts.process().pauseFor(nanos));
+    pause(dice.oneOf(hosts), nanos);
+  }
+
+  private static void pause(Host host, long nanos) {
+    host.running().ifPresent(parts -> parts.process().pauseFor(nanos));
   }
 
   private Optional<Host> leaderOf(GroupRecord group) {
@@ -125,7 +129,7 @@ final class HostFaultInjector {
         hosts.forEach(peer -> network.link(at, peer.number()).failConnectsFor(nanos, false));
         resetAtPeers(at);
       }
-      case PAUSE -> host.running().ifPresent(parts -> parts.process().pauseFor(nanos));
+      case PAUSE -> pause(host, nanos);
       case STALL_THREAD ->
           host.running()
               .ifPresent(parts -> dice.oneOf(parts.busyThreads()).stallUntil(run.now() + nanos));
@@ -246,7 +250,8 @@ final class HostFaultInjector {
   }
 
   /**
-   * Often cuts the leader and that member off while the leader writes the change to a slow disk.
+   * Often cuts the leader and that member off while the leader writes the change to a slow disk. A
+   * leader in a long run pauses instead.
    */
   private void changeMembers(GroupRecord group, Host host, long nanos) {
     operator.change(host);
@@ -254,7 +259,11 @@ final class HostFaultInjector {
         .filter(leader -> !dice.oneIn(3))
         .ifPresent(leader -> {
           leader.disk().slowDownFor(SECOND);
-          atFsync(leader, () -> cutOff(List.of(leader.number(), host.number()), nanos));
+          atFsync(
+              leader,
+              run.plan().hasLongRuns()
+                  ? () -> pause(leader, nanos)
+                  : () -> cutOff(List.of(leader.number(), host.number()), nanos));
         });
   }
 }

@@ -12,29 +12,36 @@ import io.github.election4j.core.work.TaskLauncher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
- * The task of one member. A run lasts until its interrupt, and may then be slow to end. Half of the
- * runs also read their leadership whenever its lease is due to end.
+ * The task or the job of one member. A run lasts until its interrupt, and may then be slow to end.
+ * Half of the runs also read their leadership whenever its lease is due to end.
  */
 final class MemberTasks implements TaskLauncher {
 
   private final RunContext run;
   private final SimulatedProcess process;
   private final SimulatedThread thread;
+  private final Predicate<Runnable> tryDefer;
   private final Consumer<Leadership> onStart;
   private final Consumer<Leadership> onInvalid;
   private final List<Leadership> running = new ArrayList<>();
 
-  /** {@code onInvalid} learns of each leadership that a run has found invalid. */
+  /**
+   * {@code tryDefer} is that of the member's {@code LeaseReader}. {@code onInvalid} learns of each
+   * leadership that a run has found invalid.
+   */
   MemberTasks(
       RunContext run,
       SimulatedProcess process,
+      Predicate<Runnable> tryDefer,
       Consumer<Leadership> onStart,
       Consumer<Leadership> onInvalid) {
     this.run = run;
     this.process = process;
     this.thread = process.newThread();
+    this.tryDefer = tryDefer;
     this.onStart = onStart;
     this.onInvalid = onInvalid;
   }
@@ -42,6 +49,11 @@ final class MemberTasks implements TaskLauncher {
   /** The leaderships of the runs that have not ended. */
   List<Leadership> running() {
     return running;
+  }
+
+  /** Whether a reader would wait now, which no simulated thread can. */
+  boolean isUndecided() {
+    return tryDefer.test(() -> {});
   }
 
   @Override
@@ -72,6 +84,9 @@ final class MemberTasks implements TaskLauncher {
     }
 
     private void poll() {
+      if (tryDefer.test(() -> thread.execute(this::poll))) {
+        return;
+      }
       // A sole voter's lease has no end, and may get one at any time.
       long nanos = Math.min(leadership.remaining().toNanos(), SECOND);
       if (nanos == 0) {

@@ -6,15 +6,20 @@ package io.github.election4j.simulation.bytes;
 
 import io.github.election4j.core.driver.PeerHandler;
 import io.github.election4j.spi.Evidence;
+import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestRefusedException;
-import io.github.election4j.testkit.RequestsOnly;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
+import java.util.concurrent.CompletableFuture;
 
-/** Routes requests and evidence to a driver, and shows the checker each reply and each beat. */
-final class ObservedHandler implements RequestsOnly {
+/**
+ * Routes requests, envelopes and evidence to a driver, and shows the checker each reply and each
+ * beat.
+ */
+final class ObservedHandler implements RequestHandler {
 
   private final PeerHandler peers;
   private final MemberChecker checker;
@@ -38,6 +43,11 @@ final class ObservedHandler implements RequestsOnly {
   public void receive(Request request, Origin origin, Answer answer) {
     PeerRequest fromPeer = (PeerRequest) request;
     peers.receive(fromPeer, origin, new ObservedAnswer(fromPeer, answer));
+  }
+
+  @Override
+  public CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
+    return peers.exchange(request, origin);
   }
 
   @Override

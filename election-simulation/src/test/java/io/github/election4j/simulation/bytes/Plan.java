@@ -17,7 +17,9 @@ import io.github.election4j.simulation.replicas.ReplicaPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -31,6 +33,7 @@ import java.util.stream.IntStream;
  * @param faults the kinds that may be injected. A subset lets rare kinds meet more often
  * @param strayObserver whether the founders name an observer whose address leads to another member
  * @param ceilings each start of a member draws one: how many times its times may stretch
+ * @param work what the leaders run
  */
 public record Plan(
     int hosts,
@@ -44,7 +47,27 @@ public record Plan(
     List<HostFault> faults,
     long maxFaultGapNanos,
     List<Integer> ceilings,
-    Duration delayPeriod) {
+    Duration delayPeriod,
+    Work work) {
+
+  public enum Work {
+    TASK,
+    /** An infrequent job whose run lasts as long as the leadership, so leases can be resumed. */
+    LONG_RUN,
+    /** The same, on members with {@code volatileVotes()}. */
+    LONG_RUN_WITH_VOLATILE_VOTES
+  }
+
+  /** After these faults a member with volatile votes could break its promises. */
+  private static final Set<HostFault> RESTARTS =
+      EnumSet.of(
+          HostFault.KILL,
+          HostFault.POWER_LOSS,
+          HostFault.CLOSE_ELECTION,
+          HostFault.CLOSE_PROCESS,
+          HostFault.FAIL_PROCESS,
+          HostFault.REPLACE_MEMBER,
+          HostFault.LOSE_FOUNDERS);
 
   public static final long FAULTS_END_NANOS = 8 * SECOND;
 
@@ -88,7 +111,39 @@ public record Plan(
         List.copyOf(faults),
         dice.oneOf(List.of(200, 600, 1_200)) * MILLISECOND,
         dice.oneOf(CEILINGS),
-        Duration.ofNanos(dice.millis(200, 1_200)));
+        Duration.ofNanos(dice.millis(200, 1_200)),
+        Work.TASK);
+  }
+
+  /** The same plan with long runs, more pauses and more changes. Discovery needs stored votes. */
+  Plan withLongRuns(boolean wantsVolatileVotes) {
+    boolean isVolatile = wantsVolatileVotes && !discovered;
+    List<HostFault> kinds = new ArrayList<>(faults);
+    kinds.removeIf(kind -> isVolatile && RESTARTS.contains(kind));
+    kinds.addAll(Collections.nCopies(6, HostFault.PAUSE));
+    kinds.addAll(Collections.nCopies(3, HostFault.CHANGE_MEMBERS));
+    return new Plan(
+        hosts,
+        founders,
+        members,
+        discovered,
+        elections,
+        yieldAfter,
+        repetition,
+        strayObserver,
+        List.copyOf(kinds),
+        maxFaultGapNanos,
+        ceilings,
+        delayPeriod,
+        isVolatile ? Work.LONG_RUN_WITH_VOLATILE_VOTES : Work.LONG_RUN);
+  }
+
+  boolean hasLongRuns() {
+    return work != Work.TASK;
+  }
+
+  boolean hasVolatileVotes() {
+    return work == Work.LONG_RUN_WITH_VOLATILE_VOTES;
   }
 
   /** The hosts of replicas. Their faults come from the {@code Orchestrator}. */
@@ -105,7 +160,8 @@ public record Plan(
         List.of(),
         0,
         List.of(1),
-        Duration.ofSeconds(1));
+        Duration.ofSeconds(1),
+        Work.TASK);
   }
 
   /** Three members of each group with the default times, and no faults. */
@@ -142,7 +198,8 @@ public record Plan(
         List.of(),
         0,
         List.of(ceiling),
-        DelayTracker.DEFAULT_PERIOD);
+        DelayTracker.DEFAULT_PERIOD,
+        Work.TASK);
   }
 
   private static ElectionSettings settings(
@@ -183,7 +240,7 @@ public record Plan(
 
   @Override
   public String toString() {
-    return "%d hosts, %d %s founders, %d groups, drift %s, repetition %s, refusedMeansDead %s, ceilings %s, faults %s"
+    return "%d hosts, %d %s founders, %d groups, drift %s, repetition %s, refusedMeansDead %s, ceilings %s, %s, faults %s"
         .formatted(
             hosts,
             founders,
@@ -193,6 +250,7 @@ public record Plan(
             repetition,
             refusedMeansDead(),
             ceilings,
+            work,
             faults);
   }
 }

@@ -5,6 +5,7 @@
 package io.github.election4j.simulation.bytes;
 
 import io.github.election4j.core.testkit.Timeline;
+import io.github.election4j.simulation.checks.Resumptions;
 import io.github.election4j.simulation.checks.Stretches;
 
 /** What all parts of one run share. */
@@ -15,11 +16,15 @@ public record RunContext(
     ByteTrace trace,
     Findings findings,
     Preemption preemption,
-    Stretches stretches) {
+    Stretches stretches,
+    Resumptions resumptions) {
 
   static RunContext of(long seed) {
     Dice dice = new Dice(seed);
-    return of(Plan.draw(dice), dice);
+    Plan plan = Plan.draw(dice);
+    boolean hasLongRuns =
+        seed % 8 == 5 || (seed >= ByteSimulation.FIRST_DATAGRAM_SEED && seed % 16 == 12);
+    return of(hasLongRuns ? plan.withLongRuns(seed % 16 == 13) : plan, dice);
   }
 
   public static RunContext of(Plan plan, Dice dice) {
@@ -32,7 +37,8 @@ public record RunContext(
         new ByteTrace(timeline),
         findings,
         new Preemption(timeline, findings),
-        new Stretches());
+        new Stretches(),
+        new Resumptions());
   }
 
   /** True time, which no process sees. */

@@ -20,6 +20,7 @@ public record SeedOutcome(
     long nanos,
     long events,
     int leaderships,
+    long resumptions,
     Optional<Violation> violation,
     String report) {
 

@@ -23,6 +23,7 @@ final class SeedRunner {
   private long seeds;
   private long nanos;
   private long leaderships;
+  private long resumptions;
 
   public static void main(String[] arguments) {
     if (arguments.length < 2) {
@@ -71,6 +72,7 @@ final class SeedRunner {
       seeds++;
       nanos += outcome.nanos();
       leaderships += outcome.leaderships();
+      resumptions += outcome.resumptions();
       listener.accept(outcome);
       if (outcome.violation().isPresent()) {
         return Optional.of(outcome);
@@ -82,9 +84,10 @@ final class SeedRunner {
   String summary() {
     return String.format(
         Locale.ROOT,
-        "%d seeds, %.2f simulated hours, %d leaderships",
+        "%d seeds, %.2f simulated hours, %d leaderships, %d resumptions",
         seeds,
         nanos / (3_600.0 * SECOND),
-        leaderships);
+        leaderships,
+        resumptions);
   }
 }

@@ -25,6 +25,7 @@ public final class SimulatedThread implements Executor {
   private boolean preempted;
   private boolean ended;
   private long stalledUntil;
+  private long preemptedUntil;
 
   SimulatedThread(Timeline timeline, Dice dice) {
     this.timeline = timeline;
@@ -78,9 +79,16 @@ public final class SimulatedThread implements Executor {
   /** Lets other threads run in the middle of the present task. */
   void suspendDuring(Runnable others) {
     running = false;
+    preemptedUntil = NodeClock.NEVER;
     others.run();
+    preemptedUntil = timeline.now();
     running = true;
     preempted = true;
+  }
+
+  /** Whether a pause, a stall or a preemption has stopped this thread since a true time. */
+  boolean wasStoppedSince(long trueNanos) {
+    return Math.max(stalledUntil, preemptedUntil) >= trueNanos;
   }
 
   void stallUntil(long trueNanos) {

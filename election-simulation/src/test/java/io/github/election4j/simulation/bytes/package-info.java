@@ -23,6 +23,9 @@
  * disk, mixes fixed timeouts with different maximum timeouts, and sometimes mixes the default
  * timeouts with the fixed timeouts of {@code LOCAL}.
  *
+ * <p>In every eighth seed, each leader is in a run of an infrequent job and pauses more often, so
+ * leases are resumed. Half of those clusters have volatile votes, and their members never restart.
+ *
  * <h2>Requirements</h2>
  *
  * <ul>
@@ -31,8 +34,9 @@
  *   <li>A call completes at most once, and only with its peer's reply to that request.
  *   <li>Each lease and each confirmed beat is backed by promises that were really given.
  *   <li>Once a task has seen that a lease has expired, the lease stays expired and the leader steps
- *       down. An expiry that nobody has seen can be undone only by a renewal that began in time,
- *       and such a renewal is still covered by its promises.
+ *       down. An expiry that nobody has seen can be undone only by a renewal that began in time, or
+ *       by a resumption after a thread was stopped during an infrequent run. Both are covered by
+ *       promises, and no other member was active in between.
  *   <li>No other member is active before a lease ends, unless the lease was released or, with
  *       {@code refusedMeansDead}, the leader's port may have closed.
  *   <li>No task is running when its leader releases the lease. After a close or a failure, no other

@@ -115,6 +115,11 @@ public record ProcessChecks(
       }
       shown = lease;
     }
+
+    /** The process shows a lease in a gap in which {@link LeaseGaps} allows a resumption. */
+    public void showsInGap(Lease lease) {
+      shown = lease;
+    }
   }
 
   /** Checks {@link Invariant#PRE_VOTE_COMES_FIRST}: counts the pre-votes of one process. */

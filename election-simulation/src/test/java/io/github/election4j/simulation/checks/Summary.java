@@ -18,6 +18,8 @@ public final class Summary {
               "simulation.runs",
               "replicas.runs",
               "jobs.runs",
+              "pauses.runs",
+              "machines.runs",
               "commands.runs",
               "exploration.states")
           .anyMatch(option -> System.getProperty(option) != null);

@@ -19,5 +19,10 @@
  * except within the manual's limits. {@code OldRunWait} computes those limits from what the
  * simulated network has delivered, refused or lost. A job that has waited must start as soon as a
  * limit is reached, and a job without an old run must not wait at all.
+ *
+ * <p>In five of 64 seeds, and in every story of {@code JobStory.ofPauses}, leaders pause during an
+ * infrequent run, and another event happens as they wake up. Some of those clusters have volatile
+ * votes, and in some an operator changes the voters. {@code LeaseGaps} checks that only a pause
+ * during such a run leaves an expired lease undecided, and for at most one lease of waking time.
  */
 package io.github.election4j.simulation.jobs;

@@ -36,6 +36,7 @@ final class PlatformFaults {
 
   private long end;
   private long calmFrom;
+  private boolean pausesLeaders;
 
   PlatformFaults(Site site, List<Application> applications) {
     this.site = site;
@@ -47,10 +48,34 @@ final class PlatformFaults {
         application -> application.whenFounderCampaigns(pod -> disturbBootstrap(application)));
   }
 
+  /** A pause at a random time would seldom meet a change of members, so some pauses aim at one. */
+  void addPausesOfLeaders() {
+    pausesLeaders = true;
+    for (Application application : applications) {
+      application.whenMembersChange(_ -> {
+        if (random.nextInt(3) == 0) {
+          timeline.after(0, () -> pauseLeader(application));
+        }
+      });
+    }
+  }
+
+  /** Most of these pauses outlast the lease, and some outlast the followers' wait. */
+  private void pauseLeader(Application application) {
+    if (timeline.now() < end) {
+      long nanos = random.nextLong(12 * plan.settings().timing().minElectionTimeout().toNanos());
+      lastsFor(nanos);
+      application.pauseLeader(nanos);
+    }
+  }
+
   /** Returns when no more pods are scaled. */
   void run() {
     end = timeline.now() + FAULTS_NANOS;
     injectNext();
+    for (long at = timeline.now(); pausesLeaders && at < end; at += random.nextLong(5 * SECOND)) {
+      timeline.at(at, () -> applications.forEach(this::pauseLeader));
+    }
     timeline.runUntil(timeline.now() + FAULTS_NANOS + SECOND);
   }
 

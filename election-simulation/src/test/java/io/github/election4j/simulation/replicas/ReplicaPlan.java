@@ -361,6 +361,11 @@ public record ReplicaPlan(
     return !has(Quirk.ADDRESSES_RETURN);
   }
 
+  /** Whether the addresses and the lists behave as the design assumes. */
+  boolean keepsAssumptions() {
+    return demandsExclusivity() && source != Source.LYING;
+  }
+
   int minimumFounders() {
     return has(Quirk.TWO_FOUNDERS) ? 2 : 1;
   }

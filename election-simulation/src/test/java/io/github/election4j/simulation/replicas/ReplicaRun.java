@@ -5,6 +5,7 @@
 package io.github.election4j.simulation.replicas;
 
 import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
+import static io.github.election4j.core.testkit.Nanos.SECOND;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
@@ -15,10 +16,12 @@ import io.github.election4j.core.testkit.Timeline;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.internal.engine.ReplicaList;
 import io.github.election4j.simulation.checks.Exclusivity;
+import io.github.election4j.simulation.checks.Resumptions;
 import io.github.election4j.simulation.checks.Roster;
 import io.github.election4j.simulation.checks.Run;
 import io.github.election4j.simulation.checks.Services;
 import io.github.election4j.simulation.jobs.JobHistory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +42,10 @@ public final class ReplicaRun implements Run, ReplicaHosts {
 
   private static final int MAX_LINES_AT_INSTANT = 1_000;
 
+  /** Its run begins with each leadership, and never ends by itself. */
+  private static final NightlyJob ENDLESS_JOB =
+      new NightlyJob(0, 3_600 * SECOND).withDelay(Duration.ofDays(1));
+
   final ReplicaPlan plan;
   final SplittableRandom random;
   final List<NodeClock> clocks;
@@ -48,6 +55,8 @@ public final class ReplicaRun implements Run, ReplicaHosts {
 
   /** The messages of all warnings so far. */
   final List<String> warnings = new ArrayList<>();
+
+  final Resumptions resumptions = new Resumptions();
 
   /** Present if the applications schedule jobs. */
   final Optional<JobHistory> jobs;
@@ -59,6 +68,9 @@ public final class ReplicaRun implements Run, ReplicaHosts {
   private final long[][] cutUntil;
   private final List<Supplier<String>> lines = new ArrayList<>();
   private final int lossOdds;
+
+  /** Whether {@link #run} gives the replicas {@link #ENDLESS_JOB}, and keeps pausing leaders. */
+  private final boolean pausesInRuns;
 
   /** Present if the replicas have service addresses. */
   Optional<Services> services = Optional.empty();
@@ -96,6 +108,8 @@ public final class ReplicaRun implements Run, ReplicaHosts {
     cutUntil = new long[plan.hosts()][plan.hosts()];
     lossOdds = !plan.isLossy() || jobs.isPresent() || random.nextBoolean() ? Integer.MAX_VALUE : 30;
     orchestrator = new Orchestrator(plan, timeline, random, this);
+    // Other plans bound the time without a leader, or allow two leaders.
+    pausesInRuns = seed % 8 == 4 && plan.isLossy() && plan.keepsAssumptions();
   }
 
   public static ReplicaRun ofPods(long seed) {
@@ -104,6 +118,11 @@ public final class ReplicaRun implements Run, ReplicaHosts {
 
   @Override
   public void run() {
+    // Services takes all envelopes, so the records of a job would reach nobody.
+    if (pausesInRuns && services.isEmpty()) {
+      nightlyJob = Optional.of(ENDLESS_JOB);
+      orchestrator.addPausesOfLeaders();
+    }
     runSilently(() -> {
       orchestrator.run();
       services.ifPresent(Services::awaitLearned);
@@ -174,9 +193,12 @@ public final class ReplicaRun implements Run, ReplicaHosts {
 
   @Override
   public void cut(int one, int other, long nanos) {
-    long until = Math.max(cutUntil[one][other], timeline.now() + nanos);
-    cutUntil[one][other] = until;
-    cutUntil[other][one] = until;
+    cutOneWay(one, other, nanos);
+    cutOneWay(other, one, nanos);
+  }
+
+  void cutOneWay(int from, int to, long nanos) {
+    cutUntil[from][to] = Math.max(cutUntil[from][to], timeline.now() + nanos);
   }
 
   @Override
