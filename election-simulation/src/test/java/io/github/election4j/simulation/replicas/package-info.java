@@ -69,6 +69,16 @@
  * cluster of three replicas cannot survive a failure after a close, or a close after a failure. The
  * closing replica has no replacement, gets one at its close, or has one that has already joined.
  *
+ * <h2>Pauses during a run</h2>
+ *
+ * <p>In every eighth seed with failures, each leader is in a run of an infrequent job and keeps
+ * pausing, often during a change of members. {@code LeaseGaps} checks each expired lease.
+ *
+ * <p>A {@code PauseStory} has the default times. Each of its {@code PauseScripts} aims at one rule
+ * of resumption, or at one end of the followers' wait. Its other plots put each {@code WakingEvent}
+ * near the waking of three or five replicas. A run must survive a pause of up to 8 s, and the
+ * cluster must keep its majority, unless the event itself rules that out.
+ *
  * <h2>Lists of pods</h2>
  *
  * <p>With a list of pods ({@code PodRecords}), each read is consistent, but may be slow, fail, hang
@@ -78,6 +88,6 @@
  * replica does not check the record of its own pod, the simulation finds two active leaders.
  *
  * <p>{@code -Dsimulation.seconds} runs {@code ReplicaSimulationTest} for that long with each kind
- * of list.
+ * of list, and {@code PausedLeaderTest} too.
  */
 package io.github.election4j.simulation.replicas;
