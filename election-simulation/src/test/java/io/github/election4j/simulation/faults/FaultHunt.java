@@ -46,7 +46,8 @@ final class FaultHunt {
         switch (mutant.ground()) {
           case BYTES -> 5_000;
           // CI runs only these seeds, so a later seed would not notice the fault in a real change.
-          case JOBS, COMMANDS -> 200;
+          case JOBS, COMMANDS, PAUSED_REPLICAS, MACHINES -> 200;
+          case JOB_PAUSES -> 20;
           default -> 1_500;
         };
     return Integer.getInteger("simulation.search", usual);

@@ -21,8 +21,10 @@ import io.github.election4j.simulation.jobs.RecordsRun;
 import io.github.election4j.simulation.messages.CommandsRun;
 import io.github.election4j.simulation.messages.RunId;
 import io.github.election4j.simulation.messages.SimulatedRun;
+import io.github.election4j.simulation.replicas.PauseStory;
 import io.github.election4j.simulation.replicas.ReplicaPlan;
 import io.github.election4j.simulation.replicas.ReplicaRun;
+import io.github.election4j.simulation.resumption.MachinesRun;
 import java.util.Optional;
 
 /** The runs that look for a planted fault. Public, because a mutant's class loader makes them. */
@@ -48,6 +50,9 @@ public final class SeededRuns implements MutantSearch {
           case POD_REPLICAS -> ReplicaRun.ofPods(seed);
           case MOVING_REPLICAS -> new ReplicaRun(ReplicaPlan.moving(), seed);
           case JOBS -> new JobStory(seed);
+          case JOB_PAUSES -> JobStory.ofPauses(seed);
+          case PAUSED_REPLICAS -> new PauseStory(seed);
+          case MACHINES -> new MachinesRun(seed);
           case RECORDS -> new RecordsRun(seed);
           case ATTACK -> Attack.of(seed);
           case COMMANDS -> new CommandsRun(seed);
