@@ -35,7 +35,7 @@ final class ClusterInRun {
   final Application application;
   final RandomGenerator random;
 
-  /** The pod that has begun the run. It need not lead any more. */
+  /** The pod that started the run. That pod may no longer be the leader. */
   final Pod leader;
 
   final SimulatedReplica process;
