@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -22,6 +23,9 @@ import java.util.random.RandomGenerator;
 public final class ManualPlatform implements Platform {
 
   private static final Platform SYSTEM = SystemPlatform.INSTANCE;
+
+  /** Runs after each reading of the monotonic clock within {@link #runPreempted}. */
+  private static final ScopedValue<Runnable> AFTER_READING = ScopedValue.newInstance();
 
   /** Timers with equal values of {@code wakeUp} run in one batch in the real scheduler. */
   private record Timer(long atNanos, long sequence, String wakeUp, Runnable task) {}
@@ -104,6 +108,22 @@ public final class ManualPlatform implements Platform {
     readingFailures.add(failure);
   }
 
+  /**
+   * Runs {@code work} on the calling thread, and runs {@code preemption} as soon as that thread has
+   * read the monotonic clock {@code readings} times. Returns false if there are fewer readings.
+   */
+  public boolean runPreempted(Runnable work, int readings, Runnable preemption) {
+    AtomicInteger count = new AtomicInteger();
+    Runnable afterReading =
+        () -> {
+          if (count.incrementAndGet() == readings) {
+            preemption.run();
+          }
+        };
+    ScopedValue.where(AFTER_READING, afterReading).run(work);
+    return count.get() >= readings;
+  }
+
   public void fillHeap() {
     heapFull = true;
   }
@@ -114,7 +134,11 @@ public final class ManualPlatform implements Platform {
     if (failure != null) {
       throw failure;
     }
-    return nanos.get();
+    long now = nanos.get();
+    if (AFTER_READING.isBound()) {
+      AFTER_READING.get().run();
+    }
+    return now;
   }
 
   @Override
