@@ -18,12 +18,12 @@ import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.replicas.facts.Listing;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.testkit.NodeClock;
+import io.github.election4j.core.testkit.OutgoingTransport;
 import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.core.testkit.Timeline;
 import io.github.election4j.core.work.TaskLauncher;
 import io.github.election4j.internal.engine.ReplicaList;
-import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Speaker;
@@ -250,7 +250,7 @@ final class NightlyCluster {
     }
 
     /** After a pause, a reply that has arrived in time is delivered late. An envelope times out. */
-    private final class Wire implements NonBlockingTransport {
+    private final class Wire implements OutgoingTransport {
 
       private final RequestHandler.Origin origin =
           new RequestHandler.Origin("", false, new Speaker.Greeted(self.id()));
@@ -316,19 +316,6 @@ final class NightlyCluster {
             .findAny()
             .orElseThrow();
       }
-
-      @Override
-      public void serve(RequestHandler requests) {
-        throw new IllegalStateException("requests are given to the driver itself");
-      }
-
-      @Override
-      public Reply call(Member member, Request request, Duration timeout) {
-        throw new IllegalStateException("this transport does not block");
-      }
-
-      @Override
-      public void close() {}
     }
   }
 }

@@ -13,6 +13,7 @@ import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.testkit.NodeClock;
+import io.github.election4j.core.testkit.OutgoingTransport;
 import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.core.testkit.TestPlan;
 import io.github.election4j.core.testkit.Timeline;
@@ -288,7 +289,7 @@ public final class VirtualCluster {
   }
 
   NonBlockingTransport newTransport(VirtualMember caller) {
-    return new NonBlockingTransport() {
+    return new OutgoingTransport() {
       @Override
       public void send(Member callee, Request request, Duration timeout, ReplyReceiver receiver) {
         Call call =
@@ -304,19 +305,6 @@ public final class VirtualCluster {
           Member member, Envelope request, Duration timeout) {
         return RequestsOnly.refusal();
       }
-
-      @Override
-      public void serve(RequestHandler requests) {
-        throw new IllegalStateException("requests are given to the driver itself");
-      }
-
-      @Override
-      public Reply call(Member callee, Request request, Duration timeout) {
-        throw new IllegalStateException("this transport does not block");
-      }
-
-      @Override
-      public void close() {}
     };
   }
 
