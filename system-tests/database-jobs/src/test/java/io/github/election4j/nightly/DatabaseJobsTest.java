@@ -97,12 +97,13 @@ class DatabaseJobsTest {
 
   @Test
   @DisplayName(
-      "The runs finish in their first term after a pause of 6 s inside a transaction, and a fenced"
-          + " poller continues")
+      "The runs finish in their first term after a pause of 6 s inside a transaction, even if they"
+          + " then catch a joined method's exception, and a fenced poller continues")
   void resumedLease() throws IOException {
     database.jdbc.execute("CREATE TABLE poll (term bigint)");
     database.jdbc.update("INSERT INTO fence (job, term) VALUES (?, 0)", FencedPoller.NAME);
-    Replica leader = startAndBlockLeader("-Dpoller=true");
+    Replica leader =
+        startAndBlockLeader(/* furtherJobs= */ 1, "-Dpoller=true", "-Dcatching-job=true");
 
     leader.signal("STOP");
     database.unblock(leader.number());
@@ -113,6 +114,8 @@ class DatabaseJobsTest {
 
     assertRows(leader, List.of());
     leader.awaitLog("It has resumed its lease");
+    assertEquals("SUCCEEDED", leader.awaitEnd(CatchingJob.NAME), leader::log);
+    assertEquals(ALL_PARTS, database.parts(CatchingJob.NAME));
     Await.until("the poller continues", () -> count("count(*)") > pollsBefore + 1, leader::log);
     assertEquals(1, count("count(DISTINCT term)"), leader::log);
   }
@@ -212,12 +215,17 @@ class DatabaseJobsTest {
     }
   }
 
-  /** Returns the first leader, when each of its jobs is blocked in the middle of its report. */
   private Replica startAndBlockLeader(String... properties) throws IOException {
+    return startAndBlockLeader(/* furtherJobs= */ 0, properties);
+  }
+
+  /** Returns the first leader, when each of its jobs is blocked in the middle of its report. */
+  private Replica startAndBlockLeader(int furtherJobs, String... properties) throws IOException {
     IntStream.range(0, REPLICAS).forEach(database::block);
     startReplicas(properties);
     Replica leader = awaitLeader(replicas);
-    List<Integer> expected = Collections.nCopies(RECIPES.size() + CONTROLS.size(), leader.number());
+    List<Integer> expected =
+        Collections.nCopies(RECIPES.size() + CONTROLS.size() + furtherJobs, leader.number());
     Await.until(
         "all jobs are blocked", () -> database.blockedSessions().equals(expected), leader::log);
     othersThan(leader).forEach(follower -> database.unblock(follower.number()));
