@@ -39,7 +39,7 @@ class CatchingJob {
     this.lookup = lookup;
   }
 
-  @LeaderScheduled(name = NAME, fixedDelayString = "1d")
+  @LeaderScheduled(name = NAME, cron = NightlyReport.CRON, zone = "UTC", atLeastOnceWithin = "6h")
   @Transactional
   void run() {
     jdbc.update("INSERT INTO line (report, part) SELECT ?, id FROM part", NAME);
